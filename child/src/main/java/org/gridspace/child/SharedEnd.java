@@ -1,8 +1,13 @@
 package org.gridspace.child;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import org.gridspace.graph.ObjectGraph;
 import org.gridspace.task.heap.HeapPort;
+import org.gridspace.task.heap.Mentions;
+import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.task.heap.TaskHeaps;
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +41,19 @@ final class SharedEnd {
     /** The task is over, however it went. */
     static void end() {
         TaskHeaps.end();
+    }
+
+    /** Writes an object for nobody to read, so that the shared ones in it needn't stay for that. */
+    static void lookAt(@Nullable Object value, OutputStream to) throws IOException {
+        new Mentions().writing(new Looking(value, to));
+    }
+
+    private record Looking(@Nullable Object value, OutputStream to)
+            implements SharedHeap.Serialization<@Nullable Void, IOException> {
+        @Override
+        public @Nullable Void run() throws IOException {
+            ObjectGraph.write(value, to, Leaving.TASK);
+            return null;
+        }
     }
 }

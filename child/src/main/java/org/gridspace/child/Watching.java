@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.zip.CRC32;
 import org.gridspace.graph.ObjectGraph;
+import org.gridspace.task.heap.SharedUse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +108,11 @@ final class Watching {
     private static long state(@Nullable Object value) {
         Sum sum = new Sum();
         try {
-            ObjectGraph.write(value, sum, Leaving.TASK);
+            if (SharedUse.hasBegun()) {
+                SharedEnd.lookAt(value, sum);
+            } else {
+                ObjectGraph.write(value, sum, Leaving.TASK);
+            }
             return sum.crc.getValue();
         } catch (IOException | RuntimeException | StackOverflowError e) {
             return 0; // too large, or nothing that could be compared

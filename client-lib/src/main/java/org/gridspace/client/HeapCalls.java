@@ -2,7 +2,6 @@ package org.gridspace.client;
 
 import java.rmi.ConnectException;
 import java.rmi.RemoteException;
-import java.util.function.LongFunction;
 import org.gridspace.client.session.Session;
 import org.gridspace.code.SharedValues;
 import org.gridspace.codec.EntryCodec;
@@ -40,6 +39,12 @@ public final class HeapCalls implements HeapPort {
     @FunctionalInterface
     interface Source {
         SpaceClient client() throws RemoteException;
+    }
+
+    /** Makes a request for a session. */
+    @FunctionalInterface
+    private interface Asking {
+        HeapRequest under(long sequence, int version);
     }
 
     HeapCalls(Source source, SharedValues values) {
@@ -116,7 +121,7 @@ public final class HeapCalls implements HeapPort {
         HeapStep asked = step;
         while (true) {
             HeapStep now = asked;
-            Reply reply = ask(step, sequence -> new HeapRequest.Sync(sequence, now));
+            Reply reply = ask(step, (sequence, version) -> new HeapRequest.Sync(sequence, now).in(version));
             if (!(reply instanceof Reply.Withdrawn)) {
                 return HeapAnswers.news(reply);
             }
@@ -128,7 +133,7 @@ public final class HeapCalls implements HeapPort {
 
     @Override
     public HeapStretch read(HeapReading reading) {
-        return HeapAnswers.stretch(ask(null, sequence -> new HeapRequest.ReadHeap(sequence, reading)));
+        return HeapAnswers.stretch(ask(null, (sequence, version) -> new HeapRequest.ReadHeap(sequence, reading)));
     }
 
     /**
@@ -141,7 +146,8 @@ public final class HeapCalls implements HeapPort {
     public HeapId find(String name, long leaseMillis) {
         Session.Name random = Session.Name.random(client().machine());
         var proposed = new HeapId(random.high(), random.low());
-        return HeapAnswers.heap(ask(null, sequence -> new HeapRequest.FindHeap(sequence, name, proposed, leaseMillis)));
+        return HeapAnswers.heap(
+                ask(null, (sequence, version) -> new HeapRequest.FindHeap(sequence, name, proposed, leaseMillis)));
     }
 
     @Override
@@ -180,13 +186,13 @@ public final class HeapCalls implements HeapPort {
     }
 
     /** Asks until there is a reply, in one session after the other. {@code step} is null for what may be done any number of times. */
-    private Reply ask(@Nullable HeapStep step, LongFunction<HeapRequest> request) {
+    private Reply ask(@Nullable HeapStep step, Asking request) {
         while (true) {
             SpaceClient client = client();
             Session session = open(client);
             present = session;
             var call = new HeapCall(session, true);
-            long sequence = session.submit(request::apply, 0, call);
+            long sequence = session.submit(number -> request.under(number, session.version()), 0, call);
             boolean waits = step != null && !(step.then() instanceof HeapStep.Nothing);
             Object outcome = call.outcome(waits ? sequence : 0, step != null && step.then() instanceof HeapStep.Watch);
             if (outcome instanceof Reply reply) {

@@ -35,9 +35,12 @@ public final class ScopedSession implements AutoCloseable {
     private static final int ENTRY_OVERHEAD = 24;
 
     private final Session session;
+    private final Session opener;
     private final Map<Long, Relay> open = new HashMap<>();
 
-    ScopedSession(Session session) {
+    /** @param opener the session that has opened it, which knows the space's version before this one does */
+    ScopedSession(Session session, Session opener) {
+        this.opener = opener;
         this.session = session;
     }
 
@@ -84,7 +87,7 @@ public final class ScopedSession implements AutoCloseable {
             withdraw(withdraw.matchSequence());
             answer.accept(new Reply.Done(number));
         } else {
-            forward(request, answer);
+            forward(request instanceof HeapRequest.Sync sync ? sync.in(opener.version()) : request, answer);
         }
     }
 

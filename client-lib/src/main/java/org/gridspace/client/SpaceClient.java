@@ -586,7 +586,7 @@ public final class SpaceClient implements AutoCloseable {
 
     /** Attaches to a scoped session that the space has opened. */
     ScopedSession attach(Session.Name name) {
-        return new ScopedSession(Session.attach(access, name));
+        return new ScopedSession(Session.attach(access, name), session());
     }
 
     static Entry requireEntry(@Nullable Entry entry) {

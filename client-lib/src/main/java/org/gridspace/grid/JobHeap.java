@@ -7,8 +7,8 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.SharedValues;
 import org.gridspace.task.heap.HeapFailure;
+import org.gridspace.task.heap.Mentions;
 import org.gridspace.task.heap.SharedHeap;
-import org.gridspace.task.heap.SharedUse;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.jspecify.annotations.Nullable;
 
@@ -65,16 +65,17 @@ final class JobHeap {
      * Packs a task. The space has what that holds of shared objects when this returns.
      *
      * @param program loads the task's classes
+     * @param mentions gets those objects; null if this process has none
      */
-    PackedTask pack(ClassLoader program, Packing packing) {
-        if (!SharedUse.hasBegun()) {
+    PackedTask pack(ClassLoader program, @Nullable Mentions mentions, Packing packing) {
+        if (mentions == null) {
             return packing.pack(null);
         }
         SharedHeap its = heap(program);
         SharedValues shared = values();
         while (true) {
             int before = shared == null ? 0 : shared.classCount();
-            PackedTask packed = its.send(() -> packing.pack(shared));
+            PackedTask packed = mentions.writing(() -> its.send(() -> packing.pack(shared)));
             if (shared == null || shared.classCount() == before) {
                 return packed;
             }

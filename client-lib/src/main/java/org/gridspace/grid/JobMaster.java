@@ -26,6 +26,8 @@ import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskEntry;
+import org.gridspace.task.heap.Mentions;
+import org.gridspace.task.heap.SharedUse;
 import org.gridspace.vocabulary.Moment;
 import org.jspecify.annotations.Nullable;
 
@@ -132,12 +134,13 @@ final class JobMaster {
         var last = new AtomicReference<@Nullable Captured>();
         boolean sent = false;
         try {
-            PackedTask packed = heap.pack(future.loader(), shared -> {
+            Mentions mentions = SharedUse.hasBegun() ? new Mentions() : null;
+            PackedTask packed = heap.pack(future.loader(), mentions, shared -> {
                 Captured captured = sender.captured(shared);
                 end(last.getAndSet(captured));
                 return sender.pack(task, future, captured);
             });
-            submit(future, packed, Objects.requireNonNull(last.get()));
+            submit(future, packed, Objects.requireNonNull(last.get()), mentions);
             sent = true;
         } finally {
             if (!sent) {
@@ -152,14 +155,14 @@ final class JobMaster {
         }
     }
 
-    private void submit(TaskFuture<?> future, PackedTask packed, Captured captured) {
+    private void submit(TaskFuture<?> future, PackedTask packed, Captured captured, @Nullable Mentions mentions) {
         if (packed.bytes().length > TaskEntry.MAX_BYTES) {
             throw new IllegalArgumentException("the task holds " + packed.bytes().length + " bytes; at most "
                     + TaskEntry.MAX_BYTES + " travel as long as one of the space's hosts is of the release before");
         }
         session.onCode().accept(packed.code().sha256(), future.loader());
         SubmittedTask submitted = life.admit(future);
-        submitted.has(captured);
+        submitted.has(captured, mentions);
         boolean sent = false;
         try {
             sender.prepare(packed);

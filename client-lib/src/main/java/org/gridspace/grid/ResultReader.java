@@ -26,6 +26,7 @@ import org.gridspace.graph.ObjectGraph;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.ResultProof;
+import org.gridspace.task.heap.Mentions;
 import org.gridspace.travel.ResultHead;
 import org.jspecify.annotations.Nullable;
 
@@ -174,9 +175,14 @@ final class ResultReader {
         return read(new ByteArrayInputStream(bytes), bytes.length, isOwn, future);
     }
 
+    private @Nullable Object read(InputStream content, long length, boolean isOwn, TaskFuture<?> future)
+            throws Unreadable {
+        return Mentions.ofResult(() -> object(content, length, isOwn, future));
+    }
+
     /** It runs code of the program's, which may throw whatever it likes: that is the end of this result, and of no other. */
     @SuppressWarnings("checkstyle:IllegalCatch")
-    private @Nullable Object read(InputStream content, long length, boolean isOwn, TaskFuture<?> future)
+    private @Nullable Object object(InputStream content, long length, boolean isOwn, TaskFuture<?> future)
             throws Unreadable {
         var bytes = new ArrivingBytes(content);
         var filter = new ResultFilter(ownClasses, (int) Math.min(Integer.MAX_VALUE, length), bytes);

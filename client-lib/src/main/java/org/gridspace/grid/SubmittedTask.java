@@ -6,6 +6,7 @@ import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.TaskEntry;
+import org.gridspace.task.heap.Mentions;
 import org.gridspace.vocabulary.Moment;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,10 @@ final class SubmittedTask {
     private final int number;
     private final TaskFuture<?> future;
     private @Nullable Captured captured;
+
+    @SuppressWarnings("UnusedVariable") // it's there to be had
+    private @Nullable Mentions mentions;
+
     private int java = JobSender.ANY;
     private @Nullable SpaceLease lease;
     private @Nullable SpaceLease control;
@@ -39,8 +44,9 @@ final class SubmittedTask {
         return future;
     }
 
-    /** It has captured this, which goes when it has ended. */
-    synchronized void has(Captured large) {
+    /** It has captured this, and these shared objects, which stay until it has ended. */
+    synchronized void has(Captured large, @Nullable Mentions shared) {
+        mentions = shared;
         captured = large;
     }
 
@@ -108,6 +114,7 @@ final class SubmittedTask {
             pending = withdrawal;
             word = control;
             its = captured;
+            mentions = null;
         }
         if (its != null) {
             its.end();

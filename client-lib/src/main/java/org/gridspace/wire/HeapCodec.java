@@ -3,6 +3,7 @@ package org.gridspace.wire;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.vocabulary.heap.HeapChange;
+import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapReading;
@@ -21,7 +22,8 @@ final class HeapCodec {
     /** Such a request, or one about pieces, without its number. */
     static Request read(int opcode, long sequence, WireReader in) throws WireFormatException {
         return switch (opcode) {
-            case Opcode.SYNC -> new HeapRequest.Sync(sequence, readStep(in));
+            case Opcode.SYNC -> new HeapRequest.Sync(sequence, readStep(false, in));
+            case Opcode.HOLDER_SYNC -> new HeapRequest.Sync(sequence, readStep(true, in));
             case Opcode.READ_HEAP ->
                 new HeapRequest.ReadHeap(
                         sequence, new HeapReading(readHeap(in), in.u64(), in.number(), in.number(), place(in)));
@@ -72,9 +74,12 @@ final class HeapCodec {
             out.u64(wanted.node());
             out.number(wanted.version());
         }
+        if (step.holder() != 0) {
+            out.number(step.holder());
+        }
     }
 
-    private static HeapStep readStep(WireReader in) throws WireFormatException {
+    private static HeapStep readStep(boolean hasHolder, WireReader in) throws WireFormatException {
         return new HeapStep(
                 readHeap(in),
                 in.number(),
@@ -83,8 +88,17 @@ final class HeapCodec {
                 readChanges(in),
                 readSignals(in),
                 readMonitors(in),
-                readWait(in),
-                readWanted(in));
+                readWait(hasHolder, in),
+                readWanted(in),
+                hasHolder ? readHolder(in) : 0);
+    }
+
+    private static long readHolder(WireReader in) throws WireFormatException {
+        long holder = in.number();
+        if (holder == 0) {
+            throw new WireFormatException("no holder has the number 0");
+        }
+        return holder;
     }
 
     private static void writeTokens(List<Long> tokens, WireWriter out) {
@@ -186,10 +200,12 @@ final class HeapCodec {
             out.number(watch.timeoutMillis());
         } else if (then instanceof HeapStep.End) {
             out.u8(4);
+        } else if (then instanceof HeapCustody custody) {
+            CustodyCodec.write(custody, out);
         }
     }
 
-    private static HeapStep.Wait readWait(WireReader in) throws WireFormatException {
+    private static HeapStep.Wait readWait(boolean hasHolder, WireReader in) throws WireFormatException {
         int kind = in.u8();
         return switch (kind) {
             case 0 -> new HeapStep.Nothing();
@@ -197,7 +213,12 @@ final class HeapCodec {
             case 2 -> new HeapStep.Await(new HeapStep.Monitor(in.u64(), in.number()), in.number());
             case 3 -> new HeapStep.Watch(RequestCodec.readFlag(in), readTokens(HeapLimits.ITEMS, in), in.number());
             case 4 -> new HeapStep.End();
-            default -> throw new WireFormatException("unknown wait " + kind);
+            default -> {
+                if (!hasHolder) {
+                    throw new WireFormatException("unknown wait " + kind);
+                }
+                yield CustodyCodec.read(kind, in);
+            }
         };
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapNews;
+import org.gridspace.vocabulary.heap.HeapRound;
 import org.gridspace.vocabulary.heap.HeapStretch;
 
 /** Answers about shared objects, as they stand in messages. Static functions. */
@@ -36,16 +37,23 @@ final class HeapNewsCodec {
         out.number(news.nodes().size());
         news.nodes().forEach(node -> write(node, out));
         HeapCodec.writeMonitors(news.recalls(), out);
+        HeapRound round = news.round();
+        if (round != null) {
+            out.number(round.asked());
+            out.u8(round.isThorough() ? 1 : 0);
+            out.number(round.lastThorough());
+        }
     }
 
-    static HeapNews readNews(WireReader in) throws WireFormatException {
+    static HeapNews readNews(boolean hasRound, WireReader in) throws WireFormatException {
         return new HeapNews(
                 in.number(),
                 RequestCodec.readFlag(in),
                 in.number(),
                 RequestCodec.readFlag(in),
                 readNodes(in),
-                HeapCodec.readMonitors(in));
+                HeapCodec.readMonitors(in),
+                hasRound ? new HeapRound(in.number(), RequestCodec.readFlag(in), in.number()) : null);
     }
 
     private static void write(HeapNews.Node node, WireWriter out) {

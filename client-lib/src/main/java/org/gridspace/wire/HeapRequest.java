@@ -14,6 +14,19 @@ public sealed interface HeapRequest extends Request {
 
     /** Does a step in a heap. Answer, maybe much later: {@link Reply.Synced}, also if it is withdrawn. */
     record Sync(long sequence, HeapStep step) implements HeapRequest {
+        /** From which version on steps may have holders. */
+        public static final int HOLDERS_SINCE = 3;
+
+        @Override
+        public int since() {
+            return step.holder() == 0 ? HeapRequest.super.since() : HOLDERS_SINCE;
+        }
+
+        /** The same for a space that speaks that version. */
+        public Sync in(int version) {
+            return version < since() ? new Sync(sequence, step.of(0)) : this;
+        }
+
         /** Whether it may wait for something. */
         public boolean mayWait() {
             HeapStep.Wait then = step.then();

@@ -46,6 +46,7 @@ final class Opcode {
     static final int SYNC = 0x55;
     static final int READ_HEAP = 0x56;
     static final int FIND_HEAP = 0x57;
+    static final int HOLDER_SYNC = 0x58;
     static final int FIND_PIECES = 0x60;
     static final int PUT_PIECE = 0x61;
     static final int GET_PIECE = 0x62;
@@ -63,6 +64,7 @@ final class Opcode {
     static final int SYNCED = 0x98;
     static final int HEAP_READ = 0x99;
     static final int HEAP_IS = 0x9a;
+    static final int ROUND_SYNCED = 0x9b;
     static final int WRITTEN = 0xa0;
     static final int FOUND = 0xa1;
     static final int NOTHING_FOUND = 0xa2;

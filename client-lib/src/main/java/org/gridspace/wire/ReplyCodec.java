@@ -115,7 +115,8 @@ public final class ReplyCodec {
             case Opcode.SETTLED ->
                 new Reply.Settled(sequence, in.constant(STATES, "state of a transaction"), RequestCodec.readFlag(in));
             case Opcode.LOCK_GRANTED -> new Reply.LockGranted(sequence, in.number(), RequestCodec.readFlag(in));
-            case Opcode.SYNCED -> new Reply.Synced(sequence, HeapNewsCodec.readNews(in));
+            case Opcode.SYNCED -> new Reply.Synced(sequence, HeapNewsCodec.readNews(false, in));
+            case Opcode.ROUND_SYNCED -> new Reply.Synced(sequence, HeapNewsCodec.readNews(true, in));
             case Opcode.HEAP_READ -> new Reply.HeapRead(sequence, HeapNewsCodec.readStretch(in));
             case Opcode.HEAP_IS -> new Reply.HeapIs(sequence, HeapCodec.readHeap(in));
             case Opcode.PIECES_MISSING -> new Reply.PiecesMissing(sequence, PieceCodec.readNames(in));
@@ -372,7 +373,8 @@ public final class ReplyCodec {
 
         @Override
         public WireWriter synced(Reply.Synced reply) {
-            HeapNewsCodec.write(reply.news(), begin(Opcode.SYNCED, reply));
+            HeapNewsCodec.write(
+                    reply.news(), begin(reply.news().round() == null ? Opcode.SYNCED : Opcode.ROUND_SYNCED, reply));
             return out;
         }
 

@@ -361,7 +361,8 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
 
     @Override
     public WireWriter sync(HeapRequest.Sync request) {
-        HeapCodec.write(request.step(), begin(Opcode.SYNC, request));
+        HeapCodec.write(
+                request.step(), begin(request.step().holder() == 0 ? Opcode.SYNC : Opcode.HOLDER_SYNC, request));
         return out;
     }
 

@@ -7,7 +7,7 @@ public final class WireLimits {
     /** The oldest version spoken here. */
     public static final int OLDEST_VERSION = 1;
     /** The newest version spoken here. A space speaks that of its level, whoever asks. */
-    public static final int VERSION = 2;
+    public static final int VERSION = 3;
     /** Longest frame in bytes, its length field not counted: 16 MiB. */
     public static final int FRAME_BYTES = 16 << 20;
     /** Longest frame of a connection that has no session yet, in bytes. */

@@ -19,12 +19,14 @@ import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.TransactionState;
 import org.gridspace.vocabulary.heap.HeapChange;
+import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapReference;
+import org.gridspace.vocabulary.heap.HeapRound;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.HeapStretch;
 
@@ -170,6 +172,26 @@ final class Samples {
                 List.of(new HeapStep.Monitor(5, 1L << 50)),
                 new HeapStep.Enter(6, Long.MAX_VALUE),
                 List.of(new HeapStep.Wanted(7, 299)));
+    }
+
+    /** What version 3 has beside them: steps of a holder, by how they end. */
+    static Map<String, Request> requestsSince3() {
+        Map<String, Request> all = new LinkedHashMap<>();
+        for (HeapStep.Wait then : List.of(
+                new HeapStep.Nothing(),
+                new HeapCustody.Has(300, List.of(-5L, 8L), true),
+                new HeapCustody.Pin(HeapCustody.Pinning.READ, List.of(8L)),
+                new HeapCustody.Collect(299))) {
+            var step = new HeapStep(HEAP, 0, 300, List.of(), List.of(), List.of(), List.of(), then, List.of(), 77);
+            all.put("Sync, " + then.getClass().getSimpleName(), new HeapRequest.Sync(45, step));
+        }
+        return all;
+    }
+
+    /** The same of replies. */
+    static Map<String, Reply> repliesSince3() {
+        var round = new HeapRound(301, true, 200);
+        return Map.of("Synced", new Reply.Synced(45, new HeapNews(0, false, 301, false, List.of(), List.of(), round)));
     }
 
     /** Steps that end in each way. */

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.heap.HeapStep;
 import org.junit.jupiter.api.Test;
 
 class WireFormatTest {
@@ -62,12 +63,38 @@ class WireFormatTest {
         Samples.requestsSince2().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
         Samples.repliesSince2().forEach((name, reply) -> actual.put(name, HEX.formatHex(frame(reply))));
         var preface = new WireWriter(64);
-        ClientPreface.current().write(preface);
+        new ClientPreface(1, 2, WireLimits.FRAME_BYTES).write(preface);
         actual.put("client preface", HEX.formatHex(preface.toByteArray()));
         preface.reset(64);
-        ClientPreface.forPieces(true).write(preface);
+        new ClientPreface(
+                        1,
+                        2,
+                        WireLimits.FRAME_BYTES,
+                        ClientPreface.forPieces(true).flags())
+                .write(preface);
         actual.put("client preface for pieces", HEX.formatHex(preface.toByteArray()));
         assertThat(lines(actual)).isEqualTo(golden("golden-v2.txt"));
+    }
+
+    @Test
+    void everyMessageSinceVersion3_hasItsGoldenBytes() throws Exception {
+        Map<String, String> actual = new LinkedHashMap<>();
+        Samples.requestsSince3().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
+        Samples.repliesSince3().forEach((name, reply) -> actual.put(name, HEX.formatHex(frame(reply))));
+        var preface = new WireWriter(64);
+        ClientPreface.current().write(preface);
+        actual.put("client preface", HEX.formatHex(preface.toByteArray()));
+        assertThat(lines(actual)).isEqualTo(golden("golden-v3.txt"));
+    }
+
+    @Test
+    void stepOfAHolder_forAnEarlierSpace_hasNothingThatThisDoesNotKnow() {
+        for (Request request : Samples.requestsSince3().values()) {
+            var sync = (HeapRequest.Sync) request;
+            assertThat(sync.in(3)).isEqualTo(sync);
+            assertThat(sync.in(2).since()).isEqualTo(2);
+            assertThat(sync.in(2).step().then()).isEqualTo(new HeapStep.Nothing());
+        }
     }
 
     private static String lines(Map<String, String> messages) {
@@ -87,6 +114,7 @@ class WireFormatTest {
     void everyMessage_readAndWrittenAgain_isTheSame() throws Exception {
         List<Request> requests = new ArrayList<>(Samples.requests().values());
         requests.addAll(Samples.requestsSince2().values());
+        requests.addAll(Samples.requestsSince3().values());
         for (Request request : requests) {
             byte[] bytes = frame(request);
             List<Request> read = RequestCodec.read(body(bytes));
@@ -96,6 +124,7 @@ class WireFormatTest {
         }
         List<Reply> replies = new ArrayList<>(Samples.replies().values());
         replies.addAll(Samples.repliesSince2().values());
+        replies.addAll(Samples.repliesSince3().values());
         for (Reply reply : replies) {
             byte[] bytes = frame(reply);
             List<Reply> read = ReplyCodec.read(body(bytes));

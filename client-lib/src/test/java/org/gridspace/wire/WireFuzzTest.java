@@ -42,6 +42,7 @@ class WireFuzzTest {
         List<byte[]> frames = new ArrayList<>();
         Samples.requests().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.requestsSince2().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
+        Samples.requestsSince3().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.steps().forEach(step -> frames.add(unframed(WireFormatTest.frame(new HeapRequest.Sync(45, step)))));
         frames.add(unframed(WireFormatTest.requestBatch()));
         assertThat(mutated(WireFuzzTest::requests, frames)).isBetween(1, ROUNDS - 1);
@@ -51,6 +52,7 @@ class WireFuzzTest {
     void replies_mutatedFrames_areReadOrRefused() {
         List<byte[]> frames = new ArrayList<>();
         Samples.replies().values().forEach(reply -> frames.add(unframed(WireFormatTest.frame(reply))));
+        Samples.repliesSince3().values().forEach(reply -> frames.add(unframed(WireFormatTest.frame(reply))));
         Samples.repliesSince2().values().forEach(reply -> frames.add(unframed(WireFormatTest.frame(reply))));
         frames.add(unframed(WireFormatTest.replyBatch()));
         assertThat(mutated(WireFuzzTest::replies, frames)).isBetween(1, ROUNDS - 1);

@@ -83,7 +83,8 @@ final class PipeHeap implements HeapPort {
                     step.signals(),
                     releases,
                     new HeapStep.Nothing(),
-                    List.of()));
+                    List.of(),
+                    step.holder()));
             boolean interrupted = pause(Math.min(LONGEST_PAUSE_MILLIS, await.timeoutMillis()));
             try { // as if it had been woken up for no reason, which Java allows
                 return enter(
@@ -116,7 +117,8 @@ final class PipeHeap implements HeapPort {
                 List.of(),
                 List.of(),
                 enter,
-                step.wanted());
+                step.wanted(),
+                step.holder());
     }
 
     /** Enters a monitor: asks for it now and then, until there is a place to wait for it. */

@@ -21,7 +21,7 @@ final class ArrayNode extends Node {
     /** Of others: the same, as bytes; else empty. */
     final byte[][] known;
     /** Which elements had these bytes; compared by identity only. */
-    final @Nullable Object[] elements;
+    private final @Nullable Object[] elements;
 
     private final Handle handle;
 
@@ -47,6 +47,13 @@ final class ArrayNode extends Node {
         }
     }
 
+    /** In the place of an element that may lead back to the array, which then would never be forgotten. */
+    private static final class Element extends WeakReference<Object> {
+        Element(Object element) {
+            super(element);
+        }
+    }
+
     ArrayNode(Heap heap, long number, Object array, ReferenceQueue<Object> queue) {
         super(heap, number);
         this.type = array.getClass().getName();
@@ -65,6 +72,27 @@ final class ArrayNode extends Node {
         }
     }
 
+    @Override
+    byte[][] slots() {
+        return known;
+    }
+
+    /** Whether that is the very element whose bytes are known. */
+    boolean had(int at, @Nullable Object element) {
+        Object its = elements[at];
+        return its == element || element != null && its instanceof Element weak && weak.refersTo(element);
+    }
+
+    /** That is the element whose bytes are known; answers what undoes that. */
+    Runnable has(int at, @Nullable Object element) {
+        Object before = elements[at];
+        boolean isValue = element != null
+                && Slots.isFixed(element)
+                && !(element instanceof HeapObject || element.getClass().isArray());
+        elements[at] = element == null || isValue ? element : new Element(element);
+        return () -> elements[at] = before;
+    }
+
     Handle handle() {
         return handle;
     }
@@ -78,8 +106,10 @@ final class ArrayNode extends Node {
             System.arraycopy(array, 0, copy, 0, length);
         }
         Arrays.fill(known, Slots.UNKNOWN);
-        if (copy == null && array != null) {
-            System.arraycopy(array, 0, elements, 0, length);
+        if (copy == null && array instanceof Object[] now) {
+            for (int at = 0; at < length; at++) {
+                has(at, now[at]);
+            }
         }
     }
 

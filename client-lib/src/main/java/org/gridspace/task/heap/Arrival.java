@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -22,10 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class Arrival {
     private static final int MOST_RECENT = 4_096;
 
+    private static final String GONE =
+            "a shared object has gone as garbage: nobody had heard of this program for ten minutes, or this task was over for its master";
+
     private final Heap heap;
     private final Known known;
-    /** Objects that were up to date once, and so are likely to be read again. */
-    private final Set<ObjectNode> outdated = new LinkedHashSet<>();
+    /** Numbers of objects that were up to date once, and so are likely to be read again. */
+    private final Set<Long> outdated = new LinkedHashSet<>();
 
     private boolean isBehind;
 
@@ -138,17 +142,17 @@ final class Arrival {
             if (here instanceof ArrayNode) {
                 heap.numbers().forget(here); // what the program has of it is its own again
             } else {
-                here.newest = here.seen; // its heap is over, or what it says was made up
-                here.upToDate(heap.epoch());
+                here.discard();
+                here.problem = new HeapFailure(HeapFailure.Reason.MISSING, GONE, null);
             }
         }
     }
 
     private void outdate(Node node, long version) {
         node.outdate(version);
-        if (node instanceof ObjectNode object) {
+        if (node instanceof ObjectNode) {
             if (outdated.size() < MOST_RECENT) {
-                outdated.add(object);
+                outdated.add(node.number);
             }
         } else {
             heap.countArrival();
@@ -205,7 +209,7 @@ final class Arrival {
     private void fill(Node here, List<HeapPart> parts, boolean whole) {
         if (here instanceof ObjectNode object) {
             fill(object, parts, whole);
-            outdated.remove(object);
+            outdated.remove(object.number);
         } else {
             fill((ArrayNode) here, parts, whole);
         }
@@ -266,7 +270,7 @@ final class Arrival {
     }
 
     private boolean isChangedHere(ArrayNode node, int at, @Nullable Object element) {
-        if (element == node.elements[at]) {
+        if (node.had(at, element)) {
             return false;
         } else if (Slots.isFixed(element)) {
             return true;
@@ -319,7 +323,7 @@ final class Arrival {
             if (!isChangedHere(node, i, elements[i])) {
                 Object element = heap.slots().read(slots[i]);
                 elements[i] = element;
-                node.elements[i] = Slots.isFixed(element) ? element : null;
+                node.has(i, Slots.isFixed(element) ? element : null);
             }
             node.known[i] = slots[i];
         }
@@ -385,17 +389,13 @@ final class Arrival {
     /** Asks for an object, and for others that are old: who reads one is likely to read them, too. */
     void addWanted(ObjectNode node, List<HeapStep.Wanted> wanted, int most) {
         wanted.add(new HeapStep.Wanted(node.number, node.version()));
-        Set<ObjectNode> over = new HashSet<>();
-        for (ObjectNode other : outdated) {
-            if (wanted.size() >= most) {
-                break;
-            }
-            if (!other.isOld()) {
-                over.add(other);
+        for (Iterator<Long> numbers = outdated.iterator(); numbers.hasNext() && wanted.size() < most; ) {
+            ObjectNode other = known.object(numbers.next());
+            if (other == null || !other.isOld()) {
+                numbers.remove();
             } else if (other != node && other.sending == 0) {
                 wanted.add(new HeapStep.Wanted(other.number, other.version()));
             }
         }
-        outdated.removeAll(over);
     }
 }

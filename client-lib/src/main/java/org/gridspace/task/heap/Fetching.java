@@ -1,7 +1,9 @@
 package org.gridspace.task.heap;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import org.gridspace.vocabulary.heap.HeapReference;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +97,9 @@ final class Fetching {
         heap.lock().lock();
         try {
             RuntimeException problem = node.problem;
-            if (problem != null) {
+            if (problem instanceof HeapFailure gone) {
+                throw new HeapFailure(gone.reason(), String.valueOf(gone.getMessage()), null);
+            } else if (problem != null) {
                 throw new IllegalArgumentException(
                         "what another process has put into a shared object can't be read here: " + problem.getMessage(),
                         problem);
@@ -210,6 +214,29 @@ final class Fetching {
             for (Node node : known.all()) {
                 if (node instanceof ArrayNode && node.made) {
                     wanted.add(new HeapStep.Wanted(node.number, Math.max(1, heap.epoch())));
+                }
+            }
+        } finally {
+            heap.lock().unlock();
+        }
+        load(wanted);
+    }
+
+    /**
+     * Takes in all that others have changed, and brings copies up to date that refer to something: the program can't get at what they referred to before, but this JVM keeps it for them. Waits for
+     * nobody here.
+     */
+    void refreshReferences() {
+        new Loading(heap, known, arrival).catchUp();
+        List<HeapStep.Wanted> wanted = new ArrayList<>();
+        heap.lock().lock();
+        try {
+            for (Node node : known.all()) {
+                if (node.isOld()
+                        && node.problem == null
+                        && node.sending == 0
+                        && Arrays.stream(node.slots()).anyMatch(HeapReference::any)) {
+                    wanted.add(new HeapStep.Wanted(node.number, node.version()));
                 }
             }
         } finally {

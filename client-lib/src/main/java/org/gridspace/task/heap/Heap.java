@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.gridspace.vocabulary.Moment;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapId;
+import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapStep;
@@ -23,6 +24,9 @@ final class Heap {
     static final long SMALL = 4_096;
     /** How often a step is put together anew as arrays had gone that it refers to. */
     private static final int MOST_TRIES = 4;
+
+    /** How often garbage is collected for a step that has no room: what processes let go of for one collection may be left for the next. */
+    private static final int MOST_COLLECTIONS = 2;
 
     private final HeapId id;
     private final HeapPort port;
@@ -41,6 +45,8 @@ final class Heap {
     private final Flusher flusher = new Flusher(this);
     private final Returner returner = new Returner();
     private final NewMonitors newMonitors = new NewMonitors(this);
+    private final Holdings holdings = new Holdings(this, known);
+    private final long holder = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     private final long process = ThreadLocalRandom.current().nextLong();
     private volatile long epoch;
     private volatile int arrivals;
@@ -84,6 +90,10 @@ final class Heap {
 
     Numbers numbers() {
         return numbers;
+    }
+
+    Holdings holdings() {
+        return holdings;
     }
 
     NewMonitors newMonitors() {
@@ -278,7 +288,8 @@ final class Heap {
             settle(() -> forgetTouches(turn, release));
             return true;
         }
-        List<List<HeapChange>> portions = Portions.of(changes);
+        long scaffold = ThreadLocalRandom.current().nextLong(HeapLimits.ROOTS + 1, Long.MAX_VALUE);
+        List<List<HeapChange>> portions = Portions.of(changes, scaffold);
         if (portions.size() > 1 && tries == 1) {
             settle(release::undo); // the first of several steps can't be undone
             return false;
@@ -290,6 +301,7 @@ final class Heap {
             List<Long> held = turn.held(back);
             confirm(held);
             for (List<HeapChange> portion : portions.subList(0, portions.size() - 1)) {
+                holdings.scaffolds().add(scaffold);
                 perform(step(ready.asked, held, portion, List.of(), List.of()));
             }
             news = perform(step(ready.asked, held, portions.get(portions.size() - 1), signals, back));
@@ -302,6 +314,7 @@ final class Heap {
                 throw e;
             }
         } finally {
+            holdings.scaffolds().remove(scaffold);
             if (repeats) {
                 settle(release::undo);
             } else if (news == null) { // whatever was thrown: others wait until this is settled
@@ -459,15 +472,36 @@ final class Heap {
         waitFor(new HeapStep.Nothing(), 0);
     }
 
-    /** Does a step; once the space has the heap no more, it's over here, too. */
+    /** Does a step, for which garbage makes room if need be; once the space has the heap no more, it's over here, too. */
     HeapNews perform(HeapStep step) {
-        try {
-            return port.step(step);
-        } catch (HeapFailure e) {
-            if (e.reason() == HeapFailure.Reason.ENDED) {
-                keeper.end();
+        for (int collections = 0; ; collections++) {
+            try {
+                HeapNews news = port.step(step.of(holder));
+                if (news.round() != null) {
+                    holdings.heard(news.round());
+                }
+                return news;
+            } catch (HeapFailure e) {
+                if (e.reason() == HeapFailure.Reason.ENDED) {
+                    keeper.end();
+                }
+                boolean needsRoom =
+                        e.reason() == HeapFailure.Reason.FULL && !step.changes().isEmpty();
+                if (!needsRoom || collections == MOST_COLLECTIONS || !holdings.makeRoom()) {
+                    throw e;
+                }
             }
-            throw e;
+        }
+    }
+
+    /** Gives monitors back that nobody is in, with what threads have changed meanwhile outside of monitors. */
+    @SuppressWarnings("checkstyle:IllegalCatch")
+    void returnMonitors(List<HeapStep.Monitor> monitors) {
+        try {
+            release(monitors);
+            monitors.forEach(monitor -> keeper.givenBack(monitor.node()));
+        } catch (RuntimeException e) { // who has written that is told when giving it up
+            giveBack(monitors);
         }
     }
 

@@ -99,10 +99,9 @@ public abstract class HeapObject implements Serializable {
             if (newcomers != null) {
                 newcomers.heap.port().shares(getClass());
             }
-            return SharedReference.to(its.heap.id(), its.number, this);
+            return SharedReference.to(its);
         } else if (newcomers != null) {
-            long number = newcomers.heap.numbers().numberOf(this, newcomers);
-            return SharedReference.to(newcomers.heap.id(), number, this);
+            return SharedReference.to(newcomers.heap.numbers().nodeOf(this, newcomers));
         }
         throw new NotSerializableException(getClass().getName()
                 + ": a shared object travels with tasks that capture it, and in fields of other shared objects");

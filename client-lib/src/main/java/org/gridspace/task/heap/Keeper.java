@@ -1,6 +1,7 @@
 package org.gridspace.task.heap;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +17,7 @@ import org.gridspace.vocabulary.heap.HeapStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a heap of this process in touch with the space: hears what others change, and gives monitors back that they want. That takes a thread where it's of use: if the program may read
+ * Keeps a heap of this process in touch with the space: hears what others change, gives monitors back that they want, and answers collections of garbage. That takes a thread where it's of use: if the program may read
  * something without asking, or comes for monitors again and again. Otherwise the space only hears now and then that the heap is still wanted. Thread-safe.
  */
 final class Keeper implements Runnable {
@@ -87,6 +88,14 @@ final class Keeper implements Runnable {
         readable = true;
     }
 
+    /** The space collects the heap's garbage, and has to be able to ask at any time. */
+    void listen() {
+        readable = true;
+        if (thread == null) {
+            start();
+        }
+    }
+
     /** A thread wants a monitor that this process hasn't. */
     void comes() {
         if (thread == null && System.nanoTime() - leftNanos < AGAIN_NANOS) {
@@ -149,18 +158,32 @@ final class Keeper implements Runnable {
         if (kept.size() <= MOST_KEPT || !makingRoom.compareAndSet(false, true)) {
             return;
         }
+        heap.giveBack(giveUp(kept.values().iterator()));
+        makingRoom.set(false);
+    }
+
+    /** Stops having some of these that nobody is in; the answer is to be given back. */
+    private static List<HeapStep.Monitor> giveUp(Iterator<Monitor> monitors) {
         List<HeapStep.Monitor> back = new ArrayList<>();
-        for (Monitor monitor : kept.values()) {
-            HeapStep.Monitor free = monitor.giveUp();
+        while (monitors.hasNext() && back.size() < AT_ONCE) {
+            HeapStep.Monitor free = monitors.next().giveUp();
             if (free != null) {
                 back.add(free);
             }
-            if (back.size() == AT_ONCE) {
-                break;
-            }
         }
-        heap.giveBack(back);
-        makingRoom.set(false);
+        return back;
+    }
+
+    /** Lets go of what is here for other reasons than that the program has it, and tells the space the rest. */
+    private void answer() {
+        try {
+            for (Iterator<Monitor> monitors = kept.values().iterator(); monitors.hasNext(); ) {
+                heap.returnMonitors(giveUp(monitors));
+            }
+            heap.fetching().refreshArrays();
+        } finally {
+            heap.holdings().answer();
+        }
     }
 
     /** It has given it back; a thread may have got it again meanwhile. */
@@ -221,6 +244,9 @@ final class Keeper implements Runnable {
         while (!over && !rests()) {
             try {
                 changes = watch(changes);
+                if (heap.holdings().isAsked()) {
+                    answer();
+                }
             } catch (RuntimeException e) { // the space is away, or something can't be read here; who wants it is told
                 LockSupport.parkNanos(this, RETRY_NANOS);
             }

@@ -47,6 +47,11 @@ final class Loading {
         }
     }
 
+    /** Takes in what others have changed up to now; an answer that overtakes it does as well. */
+    void catchUp() {
+        step();
+    }
+
     /** What comes isn't thrown away before it can be used. */
     private void keepAll(int more) {
         heap.lock().lock();

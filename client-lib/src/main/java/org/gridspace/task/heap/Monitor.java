@@ -336,7 +336,7 @@ final class Monitor {
             node.heap.returner().add(this);
         }
         if (given != 0 && node != null) {
-            giveBack(node, new HeapStep.Monitor(node.number, given));
+            node.heap.returnMonitors(List.of(new HeapStep.Monitor(node.number, given)));
         }
     }
 
@@ -364,17 +364,6 @@ final class Monitor {
             return given;
         } finally {
             here.unlock();
-        }
-    }
-
-    /** With what threads have changed meanwhile outside of monitors. */
-    @SuppressWarnings("checkstyle:IllegalCatch")
-    private static void giveBack(ObjectNode node, HeapStep.Monitor monitor) {
-        try {
-            node.heap.release(List.of(monitor));
-            node.heap.keeper().givenBack(monitor.node());
-        } catch (RuntimeException e) { // who has written that is told when giving it up
-            node.heap.giveBack(monitor);
         }
     }
 

@@ -13,6 +13,10 @@ final class Newcomers implements AutoCloseable {
 
     final Heap heap;
     final List<Node> nodes = new ArrayList<>();
+
+    /** What the thread's bytes refer to: the program may forget it before the space has them. */
+    final List<ObjectNode> referred = new ArrayList<>();
+
     private final boolean isAllowed;
     private boolean first = true;
 
@@ -37,6 +41,11 @@ final class Newcomers implements AutoCloseable {
     /** For who only looks: a newcomer is {@link Found}. */
     static Newcomers none(Heap heap) {
         return new Newcomers(heap, false);
+    }
+
+    /** Whether what is written with these is for the space, and not only looked at. */
+    boolean areSent() {
+        return isAllowed;
     }
 
     /** Those of the thread that is serializing something for a heap; null if it isn't. */
@@ -74,6 +83,7 @@ final class Newcomers implements AutoCloseable {
     /** Those that the space hasn't got are this process's alone again. */
     @Override
     public void close() {
+        referred.clear();
         if (!first) {
             first = true;
             try {

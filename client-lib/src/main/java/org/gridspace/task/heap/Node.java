@@ -30,6 +30,9 @@ abstract class Node {
         this.number = number;
     }
 
+    /** What the space has in each field, or element, as far as this process knows; nothing for primitives. */
+    abstract byte[][] slots();
+
     /** Whether others have done something to it that isn't here. */
     final boolean isOld() {
         return newest > seen;

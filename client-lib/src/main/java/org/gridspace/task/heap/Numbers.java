@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.gridspace.vocabulary.Moment;
+import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.SharedType;
@@ -23,8 +24,8 @@ final class Numbers {
         this.arrival = arrival;
     }
 
-    /** An object's number in this heap; it becomes shared if it is this process's alone. */
-    long numberOf(HeapObject object, Newcomers newcomers) {
+    /** An object's node in this heap; it becomes shared if it is this process's alone. */
+    ObjectNode nodeOf(HeapObject object, Newcomers newcomers) {
         ObjectNode node = object.node;
         if (node == null || !node.made && node.giver != newcomers) {
             newcomers.claim();
@@ -37,7 +38,8 @@ final class Numbers {
                     "an object of " + object.getClass().getName()
                             + " is shared with another job, or by name, and can't be referred to from here");
         }
-        return node.number;
+        newcomers.referred.add(node);
+        return node;
     }
 
     private ObjectNode adopt(HeapObject object, long number, Newcomers newcomers) {
@@ -131,7 +133,7 @@ final class Numbers {
         }
     }
 
-    /** The object that others find by this number too; if there is none, the first who asks makes it, and nobody else at the same time. */
+    /** The object that others find by this number too, which is one of {@link HeapLimits#ROOTS}; if there is none, the first who asks makes it, and nobody else at the same time. */
     HeapObject root(long number, Supplier<? extends HeapObject> first) {
         HeapNews news = enter(number);
         List<HeapStep.Monitor> back = List.of(new HeapStep.Monitor(number, news.token()));
@@ -228,7 +230,7 @@ final class Numbers {
     byte[][] known(Node node) {
         heap.lock().lock();
         try {
-            return node instanceof ObjectNode object ? object.known.clone() : ((ArrayNode) node).known.clone();
+            return node.slots().clone();
         } finally {
             heap.lock().unlock();
         }

@@ -2,6 +2,7 @@ package org.gridspace.task.heap;
 
 import java.util.Arrays;
 import java.util.TreeMap;
+import org.gridspace.vocabulary.heap.HeapLimits;
 import org.jspecify.annotations.Nullable;
 
 /** What a process knows of a shared object. Guarded by the heap's lock but for what says otherwise. */
@@ -18,6 +19,9 @@ final class ObjectNode extends Node {
     @Nullable
     Touch recent;
 
+    /** Whether this process has pinned it for good. Any thread may look. */
+    volatile boolean isPinned;
+
     ObjectNode(Heap heap, long number, HeapObject object) {
         super(heap, number);
         this.object = object;
@@ -25,6 +29,16 @@ final class ObjectNode extends Node {
         this.known = new byte[fields.size()][];
         Arrays.fill(known, Slots.NULL);
         object.identityHash(number);
+    }
+
+    @Override
+    byte[][] slots() {
+        return known;
+    }
+
+    /** Whether it's known to stay as long as its heap. */
+    boolean stays() {
+        return isPinned || HeapLimits.isRoot(number);
     }
 
     @Override

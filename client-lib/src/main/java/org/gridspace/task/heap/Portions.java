@@ -3,7 +3,6 @@ package org.gridspace.task.heap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapLimits;
@@ -27,8 +26,12 @@ final class Portions {
 
     private Portions() {}
 
-    /** The changes of each step, in their order; at least one. */
-    static List<List<HeapChange>> of(List<HeapChange> changes) {
+    /**
+     * The changes of each step, in their order; at least one.
+     *
+     * @param scaffold a positive random number for the object that refers to new arrays
+     */
+    static List<List<HeapChange>> of(List<HeapChange> changes, long scaffold) {
         long all = changes.stream().mapToLong(Portions::size).sum();
         if (all <= MOST_BYTES && changes.size() <= MOST_CHANGES) {
             return List.of(changes);
@@ -44,11 +47,13 @@ final class Portions {
             }
         }
         written.sort(Comparator.comparingLong(change -> -size(change)));
-        long holder = made.isEmpty() ? 0 : portions.make(made);
+        if (!made.isEmpty()) {
+            portions.make(made, scaffold);
+        }
         made.forEach(portions::fill);
         written.forEach(portions::fill);
-        if (holder != 0) {
-            portions.add(new HeapChange.Written(holder, List.of(new HeapPart(0, Slots.NULL))));
+        if (!made.isEmpty()) {
+            portions.add(new HeapChange.Written(scaffold, List.of(new HeapPart(0, Slots.NULL))));
         }
         portions.end();
         return portions.steps;
@@ -67,10 +72,9 @@ final class Portions {
         return HeapLimits.SLOT_BYTES + part.bytes().length;
     }
 
-    /** Makes all nodes, with nothing in them; answers the number of the object that refers to a list of all arrays. */
-    private long make(List<HeapChange.Made> nodes) {
-        long holder = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-        long list = -holder;
+    /** Makes all nodes, with nothing in them, and the object that refers to a list of all arrays. */
+    private void make(List<HeapChange.Made> nodes, long scaffold) {
+        long list = -scaffold;
         int arrays = (int) nodes.stream().filter(Portions::isArray).count();
         int at = 0;
         for (int from = 0; from < nodes.size(); from += MOST_CHANGES / 2) {
@@ -83,14 +87,13 @@ final class Portions {
             }
             if (from == 0) {
                 var toList = new HeapPart(0, HeapReference.to(list));
-                add(new HeapChange.Made(holder, HeapKind.OBJECT, "", 1, List.of(toList)));
+                add(new HeapChange.Made(scaffold, HeapKind.OBJECT, "", 1, List.of(toList)));
                 add(new HeapChange.Made(list, HeapKind.ARRAY, Object[].class.getName(), arrays, references));
             } else {
                 add(new HeapChange.Written(list, references));
             }
             end();
         }
-        return holder;
     }
 
     private static boolean isArray(HeapChange.Made node) {

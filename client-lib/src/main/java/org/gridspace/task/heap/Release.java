@@ -130,7 +130,7 @@ final class Release {
         for (int i = 0; i < array.length; i++) {
             Object element = array[i];
             boolean isFixed = Slots.isFixed(element);
-            if (!isFixed || element != node.elements[i]) {
+            if (!isFixed || !node.had(i, element)) {
                 byte[] slot = slot(array, element);
                 drafts.add(new Draft(node, i, known[i], slot, isFixed ? element : null, null, false, false));
             }
@@ -171,7 +171,7 @@ final class Release {
             } else if (node instanceof ArrayNode array && array.array() instanceof Object[] elements) {
                 for (int at = 0; at < elements.length; at++) {
                     array.known[at] = slot(elements, elements[at]);
-                    array.elements[at] = Slots.isFixed(elements[at]) ? elements[at] : null;
+                    array.has(at, Slots.isFixed(elements[at]) ? elements[at] : null);
                 }
             }
         }
@@ -211,7 +211,7 @@ final class Release {
     }
 
     private void settle(Draft draft) {
-        byte[][] known = draft.node instanceof ObjectNode object ? object.known : ((ArrayNode) draft.node).known;
+        byte[][] known = draft.node.slots();
         if (known[draft.at] != draft.base && !draft.isOwn) {
             return; // it was given up, or changed by others, since it was looked at
         } else if (draft.by != null && draft.by.hasEntered()) {
@@ -222,11 +222,10 @@ final class Release {
             byte[] before = known[draft.at];
             Runnable undo = () -> known[draft.at] = before;
             if (draft.node instanceof ArrayNode array) {
-                Object element = array.elements[draft.at];
-                array.elements[draft.at] = draft.element;
+                Runnable restore = array.has(draft.at, draft.element);
                 undo = () -> {
                     known[draft.at] = before;
-                    array.elements[draft.at] = element;
+                    restore.run();
                 };
             } else if (!draft.isOwn) {
                 others.add(undo);

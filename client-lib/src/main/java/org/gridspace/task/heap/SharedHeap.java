@@ -165,7 +165,7 @@ public final class SharedHeap implements AutoCloseable {
         return heap.keeper().isOver();
     }
 
-    /** An object that others find by this number; the first who asks makes it. */
+    /** An object that others find by this number, from 1 to 255; the first who asks makes it. */
     public HeapObject root(long number, Supplier<? extends HeapObject> first) {
         return heap.numbers().root(number, first);
     }

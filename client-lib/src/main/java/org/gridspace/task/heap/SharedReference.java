@@ -14,9 +14,9 @@ import org.gridspace.vocabulary.heap.SharedType;
  * @param type its class, as {@link FieldList#type} tells of it
  */
 public record SharedReference(long heapHigh, long heapLow, long node, String type) implements Serializable {
-    static SharedReference to(HeapId heap, long node, HeapObject object) {
-        return new SharedReference(
-                heap.high(), heap.low(), node, FieldList.of(object).type());
+    static SharedReference to(ObjectNode node) {
+        Mentions.written(node);
+        return new SharedReference(node.heap.id().high(), node.heap.id().low(), node.number, node.fields.type());
     }
 
     private Object readResolve() throws InvalidObjectException {
@@ -27,7 +27,9 @@ public record SharedReference(long heapHigh, long heapLow, long node, String typ
                             + SharedType.className(type));
         }
         try {
-            return heap.numbers().object(node, type);
+            HeapObject object = heap.numbers().object(node, type);
+            Mentions.read(object.node);
+            return object;
         } catch (IllegalArgumentException e) {
             InvalidObjectException problem = new InvalidObjectException(String.valueOf(e.getMessage()));
             problem.initCause(e);

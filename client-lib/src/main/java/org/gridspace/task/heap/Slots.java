@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapReference;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +17,10 @@ final class Slots {
     /** In place of what the space has, when this process doesn't know that. It equals no slot. */
     static final byte[] UNKNOWN = {0};
 
-    private static final byte OBJECT = 2;
+    private static final byte OBJECT = HeapReference.OBJECT;
     private static final byte BOX = 3;
     private static final byte TEXT = 4;
     private static final byte ODD_TEXT = 5;
-    private static final byte VALUE = 6;
 
     private final Heap heap;
 
@@ -31,16 +33,29 @@ final class Slots {
         if (value == null) {
             return NULL;
         } else if (value instanceof HeapObject object) {
-            return reference(
-                    heap.numbers().numberOf(object, newcomers),
-                    FieldList.of(object).type());
+            ObjectNode node = heap.numbers().nodeOf(object, newcomers);
+            return reference(node.number, node.fields.type());
         } else if (value instanceof String text) {
             return text(text);
         } else if (value.getClass().isArray()) {
             return HeapReference.to(heap.numbers().numberOfArray(value, newcomers));
         }
         byte[] box = box(value);
-        return box == null ? tagged(VALUE, heap.write(value, newcomers)) : box;
+        return box == null ? value(value, newcomers) : box;
+    }
+
+    /** The space follows references within a heap only. */
+    private byte[] value(Object value, Newcomers newcomers) {
+        var mentions = new Mentions();
+        byte[] serialized = mentions.writing(() -> heap.write(value, newcomers));
+        Map<Heap, List<ObjectNode>> byHeap = mentions.byHeap();
+        List<ObjectNode> own = byHeap.getOrDefault(heap, List.of());
+        byHeap.remove(heap);
+        if (newcomers.areSent()) {
+            byHeap.forEach((other, its) -> other.holdings().pin(HeapCustody.Pinning.FOR_GOOD, its));
+        }
+        return HeapReference.value(
+                serialized, own.stream().mapToLong(node -> node.number).toArray());
     }
 
     /** Whether a slot surely has this value, found out without running code of the program's. */
@@ -145,7 +160,7 @@ final class Slots {
             case BOX -> unbox((char) in.get(), in);
             case TEXT -> UTF_8.decode(in).toString();
             case ODD_TEXT -> UTF_16BE.decode(in).toString();
-            case VALUE -> heap.read(Arrays.copyOfRange(slot, 1, slot.length));
+            case HeapReference.VALUE -> new Mentions().reading(() -> heap.read(HeapReference.serialized(slot)));
             default -> throw new IllegalArgumentException("a value of a kind that isn't known here: " + slot[0]);
         };
     }

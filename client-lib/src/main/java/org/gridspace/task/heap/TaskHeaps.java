@@ -32,7 +32,7 @@ public final class TaskHeaps {
      * @throws Exception what the function throws
      */
     public static void finish(long jobHigh, long jobLow, Callable<@Nullable Void> writing) throws Exception {
-        SharedHeap.ofTask(new HeapId(jobHigh, jobLow)).send(writing::call);
+        Mentions.inResult(() -> SharedHeap.ofTask(new HeapId(jobHigh, jobLow)).send(writing::call));
         SharedHeap.releaseAll();
     }
 

@@ -2,6 +2,12 @@ package org.gridspace.vocabulary.heap;
 
 /** How much a heap, a step and an answer may have. */
 public final class HeapLimits {
+    /** Objects of the numbers from 1 to this one are found by their numbers, and are never garbage. */
+    public static final int ROOTS = 255;
+
+    /** How long what a program has stays although nobody hears of it. */
+    public static final long ABSENCE_MILLIS = 600_000;
+
     /** Nodes of one heap. */
     public static final int NODES = 1_000_000;
     /** Bytes of one heap, with {@link #NODE_BYTES} and {@link #SLOT_BYTES} for each. */
@@ -38,4 +44,9 @@ public final class HeapLimits {
     public static final long LONGEST_LEASE_MILLIS = 3_600_000;
 
     private HeapLimits() {}
+
+    /** Whether that is the number of one of the {@link #ROOTS}. */
+    public static boolean isRoot(long node) {
+        return node >= 1 && node <= ROOTS;
+    }
 }

@@ -1,6 +1,7 @@
 package org.gridspace.vocabulary.heap;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What comes of a step, as of its end: after all waiting.
@@ -11,9 +12,23 @@ import java.util.List;
  * @param all whether so much has changed since that nothing is told one by one: whatever the process has may have changed
  * @param nodes what other sessions have changed since the step's {@code epoch}, and what was wanted. Contents come along for small changes
  * @param recalls monitors of the session that others wait for
+ * @param round for a holder who is wanted by a collection, was missed by one, or has asked for one; else null
  */
 public record HeapNews(
-        long token, boolean signalled, long epoch, boolean all, List<Node> nodes, List<HeapStep.Monitor> recalls) {
+        long token,
+        boolean signalled,
+        long epoch,
+        boolean all,
+        List<Node> nodes,
+        List<HeapStep.Monitor> recalls,
+        @Nullable HeapRound round) {
+
+    /** Without a word about collections. */
+    public HeapNews(
+            long token, boolean signalled, long epoch, boolean all, List<Node> nodes, List<HeapStep.Monitor> recalls) {
+        this(token, signalled, epoch, all, nodes, recalls, null);
+    }
+
     /** Copies the lists. */
     public HeapNews {
         nodes = List.copyOf(nodes);

@@ -16,6 +16,8 @@ import java.util.List;
  * @param releases monitors that are given back
  * @param then what follows
  * @param wanted nodes whose contents are to be in the answer, if they have changed
+ * @param holder a positive random number, the same in all steps of a process, which says with it that it tells what it refers to ({@link HeapCustody}, {@link HeapReference}). 0 for one that doesn't: then no
+ *     garbage of the heap is collected any more
  */
 public record HeapStep(
         HeapId heap,
@@ -26,7 +28,23 @@ public record HeapStep(
         List<Signal> signals,
         List<Monitor> releases,
         Wait then,
-        List<Wanted> wanted) {
+        List<Wanted> wanted,
+        long holder) {
+
+    /** One without a holder. */
+    public HeapStep(
+            HeapId heap,
+            long leaseMillis,
+            long epoch,
+            List<Long> held,
+            List<HeapChange> changes,
+            List<Signal> signals,
+            List<Monitor> releases,
+            Wait then,
+            List<Wanted> wanted) {
+        this(heap, leaseMillis, epoch, held, changes, signals, releases, then, wanted, 0);
+    }
+
     /** Copies the lists. */
     public HeapStep {
         held = List.copyOf(held);
@@ -46,12 +64,18 @@ public record HeapStep(
         } else if (then instanceof Watch watch) {
             rest = new Watch(watch.changes(), watch.known(), left(watch.timeoutMillis(), waitedMillis));
         }
-        return new HeapStep(heap, leaseMillis, epoch, held, changes, signals, releases, rest, wanted);
+        return new HeapStep(heap, leaseMillis, epoch, held, changes, signals, releases, rest, wanted, holder);
+    }
+
+    /** The same of that holder. For 0, which is all that a space below level 3 takes, it has no {@link HeapCustody}. */
+    public HeapStep of(long its) {
+        Wait rest = its == 0 && then instanceof HeapCustody ? new Nothing() : then;
+        return new HeapStep(heap, leaseMillis, epoch, held, changes, signals, releases, rest, wanted, its);
     }
 
     /** Whether it does more than to wait, and to ask: if it were done twice, others would notice. */
     public boolean hasEffect() {
-        return !changes.isEmpty() || !signals.isEmpty();
+        return !changes.isEmpty() || !signals.isEmpty() || then instanceof HeapCustody.Pin;
     }
 
     /**
@@ -66,6 +90,10 @@ public record HeapStep(
         require(releases.size(), HeapLimits.ITEMS, "monitors given back");
         require(wanted.size(), HeapLimits.ITEMS, "wanted objects");
         require(then instanceof Watch watch ? watch.known().size() : 0, HeapLimits.ITEMS, "known recalls");
+        require(
+                then instanceof HeapCustody custody ? custody.nodes().size() : 0,
+                HeapLimits.ITEMS,
+                "objects that are kept");
         long bytes = 0;
         for (HeapChange change : changes) {
             for (HeapPart part : change.parts()) {
@@ -111,7 +139,7 @@ public record HeapStep(
     public record Wanted(long node, long version) {}
 
     /** What follows, which in most cases is something to wait for. */
-    public sealed interface Wait {}
+    public sealed interface Wait permits Nothing, End, Enter, Await, Watch, HeapCustody {}
 
     /** Nothing: the answer comes at once. */
     public record Nothing() implements Wait {}
@@ -137,7 +165,7 @@ public record HeapStep(
     public record Await(Monitor monitor, long timeoutMillis) implements Wait {}
 
     /**
-     * For news: that another session has changed something after {@code epoch}, or that somebody wants a monitor which this session has.
+     * For news: that another session has changed something after {@code epoch}, that somebody wants a monitor which this session has, or that a collection {@linkplain HeapRound#asked asks}.
      *
      * @param changes whether it waits for changes, too
      * @param known tokens of monitors that it knows are wanted

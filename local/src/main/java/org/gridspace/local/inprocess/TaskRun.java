@@ -18,6 +18,7 @@ import org.gridspace.job.TaskEntry;
 import org.gridspace.local.inprocess.reading.TaskReader;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.SubtaskResult;
+import org.gridspace.task.heap.Mentions;
 import org.gridspace.travel.TaskParts;
 import org.jspecify.annotations.Nullable;
 
@@ -143,7 +144,9 @@ final class TaskRun implements Runnable {
     }
 
     private byte[] bytes(@Nullable Object value) throws IOException {
-        return entry.task != null && TaskParts.are(entry.task) ? ObjectsOfTask.write(value) : ResultWriter.bytes(value);
+        return Mentions.inResult(() -> entry.task != null && TaskParts.are(entry.task)
+                ? ObjectsOfTask.write(value)
+                : ResultWriter.bytes(value));
     }
 
     private ResultEntry thrown(Throwable thrown) {

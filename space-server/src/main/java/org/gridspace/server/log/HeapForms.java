@@ -9,6 +9,8 @@ import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.HeapParts;
 import org.gridspace.server.engine.command.Parts;
 import org.gridspace.vocabulary.heap.HeapChange;
+import org.gridspace.vocabulary.heap.HeapCustody;
+import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapReading;
@@ -24,6 +26,13 @@ final class HeapForms {
     private static final int AWAIT = 2;
     private static final int WATCH = 3;
     private static final int END = 4;
+
+    /** Stands before the wait of a step that has a holder, with that. From level 3 on, as the waits below. */
+    private static final int HOLDER = 8;
+
+    private static final int HAS = 5;
+    private static final int PIN = 6;
+    private static final int COLLECT = 7;
 
     private static final int MIN_CHANGE_BYTES = 10;
     private static final int MIN_SIGNAL_BYTES = 9;
@@ -89,21 +98,27 @@ final class HeapForms {
         }
         sink.number(step.releases().size());
         step.releases().forEach(monitor -> monitor(monitor, sink));
+        if (step.holder() != 0) {
+            sink.u8(HOLDER);
+            sink.number(step.holder());
+        }
         wait(step.then(), sink);
         HeapParts.wanted(step.wanted(), sink);
     }
 
     private static HeapStep step(ByteSource source) throws MalformedBytesException {
+        HeapId heap = HeapParts.id(source);
+        long leaseMillis = source.number();
+        long epoch = source.number();
+        List<Long> held = HeapParts.tokens(source);
+        List<HeapChange> changes = changes(source);
+        List<HeapStep.Signal> signals = signals(source);
+        List<HeapStep.Monitor> releases = releases(source);
+        int sort = source.u8();
+        long holder = sort == HOLDER ? source.number() : 0;
+        HeapStep.Wait then = holder == 0 ? wait(sort, source) : waitOfHolder(source);
         return new HeapStep(
-                HeapParts.id(source),
-                source.number(),
-                source.number(),
-                HeapParts.tokens(source),
-                changes(source),
-                signals(source),
-                releases(source),
-                wait(source),
-                HeapParts.wanted(source));
+                heap, leaseMillis, epoch, held, changes, signals, releases, then, HeapParts.wanted(source), holder);
     }
 
     private static void change(HeapChange change, ByteSink sink) {
@@ -185,13 +200,14 @@ final class HeapForms {
             sink.number(watch.timeoutMillis());
         } else if (wait instanceof HeapStep.End) {
             sink.u8(END);
+        } else if (wait instanceof HeapCustody custody) {
+            custody(custody, sink);
         } else {
             sink.u8(NOTHING);
         }
     }
 
-    private static HeapStep.Wait wait(ByteSource source) throws MalformedBytesException {
-        int sort = source.u8();
+    private static HeapStep.Wait wait(int sort, ByteSource source) throws MalformedBytesException {
         return switch (sort) {
             case NOTHING -> new HeapStep.Nothing();
             case ENTER -> new HeapStep.Enter(source.u64(), source.number());
@@ -200,5 +216,46 @@ final class HeapForms {
             case END -> new HeapStep.End();
             default -> throw source.wrong("no wait has the number " + sort);
         };
+    }
+
+    private static void custody(HeapCustody custody, ByteSink sink) {
+        if (custody instanceof HeapCustody.Has has) {
+            sink.u8(HAS);
+            sink.number(has.round());
+            nodes(has.nodes(), sink);
+            sink.flag(has.isLast());
+        } else if (custody instanceof HeapCustody.Pin pin) {
+            sink.u8(PIN);
+            sink.constant(pin.how());
+            nodes(pin.nodes(), sink);
+        } else if (custody instanceof HeapCustody.Collect collect) {
+            sink.u8(COLLECT);
+            sink.number(collect.after());
+        }
+    }
+
+    private static HeapStep.Wait waitOfHolder(ByteSource source) throws MalformedBytesException {
+        int sort = source.u8();
+        return switch (sort) {
+            case HAS -> new HeapCustody.Has(source.number(), nodes(source), source.flag());
+            case PIN -> new HeapCustody.Pin(source.constant(HeapCustody.Pinning.values()), nodes(source));
+            case COLLECT -> new HeapCustody.Collect(source.number());
+
+            default -> wait(sort, source);
+        };
+    }
+
+    private static void nodes(List<Long> nodes, ByteSink sink) {
+        sink.number(nodes.size());
+        nodes.forEach(sink::u64);
+    }
+
+    private static List<Long> nodes(ByteSource source) throws MalformedBytesException {
+        int count = source.count(Long.BYTES, "nodes");
+        var nodes = new ArrayList<Long>(count);
+        for (int i = 0; i < count; i++) {
+            nodes.add(source.u64());
+        }
+        return nodes;
     }
 }

@@ -12,6 +12,7 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapPart;
@@ -319,5 +320,19 @@ class EngineHeapTest extends HeapScenario {
         apply(new HeapCommand.FindHeap(origin(), "scene", id, LEASE));
         news(step(session).in(id, 0).object(1, "a.Point", slot(0, "x")).then(new HeapStep.End()));
         assertThat(texts(news(step(b).in(id, 0).then(NOTHING)))).containsExactly("1=0:x");
+    }
+
+    @Test
+    void stepOfAHolder_belowLevel3_isRefused() {
+        refused(step(session).as(5).then(NOTHING), Refusal.BAD_REQUEST);
+    }
+
+    @Test
+    void heap_madeBelowLevel3_isNotCollected() {
+        apply(new ServiceCommand.RaiseLevel(3));
+
+        assertThat(news(step(session).as(5).then(new HeapCustody.Collect(Long.MAX_VALUE)))
+                        .round())
+                .isNull();
     }
 }

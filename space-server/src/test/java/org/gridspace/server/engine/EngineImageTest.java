@@ -246,8 +246,8 @@ class EngineImageTest {
     @Test
     void anotherVersion_isRefusedByName() {
         byte[] bytes = Images.of(new SpaceEngine(1));
-        bytes[8] = 3;
-        assertThatThrownBy(() -> restore(bytes)).hasMessage("version 3, and this release reads 1 to 2 (at byte 9)");
+        bytes[8] = 4;
+        assertThatThrownBy(() -> restore(bytes)).hasMessage("version 4, and this release reads 1 to 3 (at byte 9)");
         bytes[0] = 0;
         assertThatThrownBy(() -> restore(bytes)).hasMessage("something else (at byte 0)");
     }

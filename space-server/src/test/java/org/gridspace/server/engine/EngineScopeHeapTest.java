@@ -50,4 +50,20 @@ class EngineScopeHeapTest extends ScopeScenario {
         assertRefused(apply(step(inside(), new HeapStep.Enter(1, 9))), Refusal.LIMIT);
         assertThat(apply(step(inside(), new HeapStep.Nothing()))).isInstanceOf(Outcome.Synced.class);
     }
+
+    @Test
+    void task_whateverItCallsItself_isOneHolderAsLongAsItsSession() {
+        apply(new ServiceCommand.RaiseLevel(3));
+        apply(new HeapCommand.FindHeap(origin(), "scene", HEAP, 1_000));
+        var holders = engine.state().heaps().get(HEAP).collector().holders();
+
+        for (long name = 1; name <= 3; name++) {
+            apply(new HeapCommand.Sync(
+                    inside(), step(inside(), new HeapStep.Nothing()).step().of(name)));
+        }
+        assertThat(holders.all()).singleElement().matches(holder -> holder.number() < 0);
+
+        apply(new Command.Abort(origin(), hold));
+        assertThat(holders.all()).isEmpty();
+    }
 }

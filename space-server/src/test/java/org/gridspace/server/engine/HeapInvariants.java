@@ -22,7 +22,7 @@ record HeapInvariants(SpaceState state) {
     void check() {
         long sum = 0;
         for (SharedHeap heap : state.heaps().all()) {
-            sum += heap.nodes().weight();
+            sum += heap.nodes().weight() + heap.collector().holders().weight();
             require(heap.expiresAtMillis() > state.turn().nowMillis(), "a heap is over");
             require(state.heaps().get(heap.id()) == heap, "a heap without its number");
             nodes(heap);
@@ -39,7 +39,7 @@ record HeapInvariants(SpaceState state) {
         long[] last = {Long.MAX_VALUE};
         int[] bound = {0};
         heap.nodes().forEach(node -> {
-            require(seen.add(node.number()) && heap.nodes().get(node.number()) == node, "a node stands twice");
+            require(seen.add(node.number()) && heap.nodes().any(node.number()) == node, "a node stands twice");
             require(node.version() <= last[0] && node.version() <= heap.epoch(), "nodes out of order");
             require(node.othersVersion() < node.version() && node.made() <= node.version(), "strange versions");
             last[0] = node.version();
@@ -63,9 +63,18 @@ record HeapInvariants(SpaceState state) {
         heap.nodes().forEach(node -> {
             int its = referring.getOrDefault(node.number(), 0);
             require(node.references() == its, "%d slots refer to a node that counts %d", its, node.references());
-            require(its > 0 || node.kind() == HeapKind.OBJECT, "an array that nothing refers to");
+            boolean wasCollected = node.found() > 0
+                    || heap.nodes().get(node.number()) == null
+                    || heap.collector().isOn();
+            require(its > 0 || node.kind() == HeapKind.OBJECT || wasCollected, "an array that nothing refers to");
+            if (heap.nodes().get(node.number()) != null) {
+                Map<Long, Integer> arrays = new HashMap<>();
+                references(node, arrays);
+                require(
+                        arrays.keySet().stream().allMatch(array -> heap.nodes().get(array) != null),
+                        "a slot refers to nothing");
+            }
         });
-        require(seen.containsAll(referring.keySet()), "a slot refers to nothing");
     }
 
     private static void references(HeapNode node, Map<Long, Integer> referring) {

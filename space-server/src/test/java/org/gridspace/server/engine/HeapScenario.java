@@ -20,7 +20,7 @@ import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Three sessions with a heap, at level 2, and short ways to say what they do in it. The scenario's own session is A. */
+/** Three sessions with a heap, and short ways to say what they do in it. The scenario's own session is A. */
 abstract class HeapScenario extends EngineScenario {
     static final HeapId HEAP = new HeapId(7, 8);
     static final long LEASE = 60_000;
@@ -38,9 +38,14 @@ abstract class HeapScenario extends EngineScenario {
         super(limits);
     }
 
+    /** From 3 on each session is a holder. */
+    int level() {
+        return 2;
+    }
+
     @BeforeEach
     void openHeap() {
-        apply(new ServiceCommand.RaiseLevel(2));
+        apply(new ServiceCommand.RaiseLevel(level()));
         b = open(2, 10_000);
         c = open(3, 10_000);
         news(step(session).then(NOTHING));
@@ -57,6 +62,7 @@ abstract class HeapScenario extends EngineScenario {
         private HeapId heap = HEAP;
         private long lease = LEASE;
         private long epoch;
+        private long holder;
         private final List<Long> held = new ArrayList<>();
         private final List<HeapChange> changes = new ArrayList<>();
         private final List<HeapStep.Signal> signals = new ArrayList<>();
@@ -65,6 +71,12 @@ abstract class HeapScenario extends EngineScenario {
 
         private Step(long of) {
             this.of = of;
+            holder = level() < 3 ? 0 : of;
+        }
+
+        Step as(long its) {
+            holder = its;
+            return this;
         }
 
         Step in(HeapId its, long leaseMillis) {
@@ -116,7 +128,7 @@ abstract class HeapScenario extends EngineScenario {
         HeapCommand.Sync then(HeapStep.Wait wait) {
             return new HeapCommand.Sync(
                     new Command.Origin(of, ++sequence),
-                    new HeapStep(heap, lease, epoch, held, changes, signals, releases, wait, wanted));
+                    new HeapStep(heap, lease, epoch, held, changes, signals, releases, wait, wanted, holder));
         }
     }
 

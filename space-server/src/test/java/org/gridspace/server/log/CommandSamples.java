@@ -19,6 +19,7 @@ import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapChange;
+import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapPart;
@@ -192,6 +193,15 @@ final class CommandSamples {
         }
         all.add(new HeapCommand.ReadHeap(ORIGIN, new HeapReading(heap, 7, 300, 0, 1 << 20)));
         all.add(new HeapCommand.FindHeap(ORIGIN, "scene", heap, 60_000));
+        for (HeapStep.Wait wait : List.of(
+                new HeapStep.Enter(7, EVER),
+                new HeapCustody.Has(300, List.of(-5L, 8L), true),
+                new HeapCustody.Pin(HeapCustody.Pinning.READ, List.of(8L)),
+                new HeapCustody.Collect(299))) {
+            all.add(new HeapCommand.Sync(
+                    ORIGIN,
+                    new HeapStep(heap, 0, 300, List.of(), List.of(), List.of(), List.of(), wait, List.of(), 77)));
+        }
         return all;
     }
 

@@ -13,6 +13,7 @@ import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Level;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.vocabulary.heap.HeapStep;
 
 /** Commands of every kind, with anything at all in them that their types allow: made from the records themselves, so that none is forgotten. */
 final class RandomCommands {
@@ -97,9 +98,13 @@ final class RandomCommands {
                 list.add(value(element, element));
             }
             return list;
+        } else if (type == HeapStep.class) {
+            var step = (HeapStep) record(type);
+            return step.of(random.nextBoolean() ? step.holder() : 0);
         } else if (type.isSealed()) {
-            Class<?>[] sorts = type.getPermittedSubclasses();
-            return record(sorts[random.nextInt(sorts.length)]);
+            var sorts = new ArrayList<Class<?>>();
+            collect(type, sorts);
+            return record(sorts.get(random.nextInt(sorts.size())));
         }
         return record(type);
     }

@@ -96,7 +96,7 @@ class BecomingSharedTest {
         WRITING.set(() -> finish(inside));
 
         try (var newcomers = new Newcomers(one.heap())) {
-            byte[] bytes = one.heap().write(mine, newcomers);
+            byte[] bytes = new Mentions().writing(() -> one.heap().write(mine, newcomers));
             one.delayNext(() -> {}, () -> increment(other.receive(bytes)));
             one.heap().release(newcomers, List.of());
         }

@@ -1,5 +1,7 @@
 package org.gridspace.task.heap;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,9 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.gridspace.server.engine.HeapContents;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.HeapCommand;
+import org.gridspace.server.engine.command.Level;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -40,22 +44,23 @@ import org.gridspace.vocabulary.heap.HeapStretch;
 final class EngineSpace implements AutoCloseable {
     static final HeapId HEAP = new HeapId(3, 4);
 
-    private final SpaceEngine engine = new SpaceEngine(5); // guarded by this, as the next three
+    private final SpaceEngine engine = new SpaceEngine(5); // guarded by this, as the next four
     private final Map<Command.Origin, CompletableFuture<Outcome>> blocked = new HashMap<>();
     private long sessions;
     private long sequence;
+    private long skippedMillis;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ClassLoader program;
     private final List<Process> processes = new CopyOnWriteArrayList<>();
 
     EngineSpace(ClassLoader program) {
         this.program = program;
-        apply(new ServiceCommand.RaiseLevel(2));
+        apply(new ServiceCommand.RaiseLevel(Level.NEWEST));
         clock.scheduleWithFixedDelay(() -> apply(new ServiceCommand.Tick()), 5, 5, TimeUnit.MILLISECONDS);
     }
 
     private synchronized Outcome apply(Command command) {
-        return engine.apply(command, System.currentTimeMillis(), (request, outcome) -> {
+        return engine.apply(command, System.currentTimeMillis() + skippedMillis, (request, outcome) -> {
             CompletableFuture<Outcome> waiting = blocked.remove(request);
             if (waiting != null) {
                 waiting.complete(outcome);
@@ -70,6 +75,16 @@ final class EngineSpace implements AutoCloseable {
             process.others.values().forEach(heap -> heap.keeper().end());
         }
         clock.shutdownNow();
+    }
+
+    /** How many nodes the heap has. */
+    synchronized int nodes() {
+        return HeapContents.nodes(engine, HEAP);
+    }
+
+    /** Time goes by at once. */
+    synchronized void skip(Duration time) {
+        skippedMillis += time.toMillis();
     }
 
     /** A process of its own. */
@@ -112,6 +127,8 @@ final class EngineSpace implements AutoCloseable {
         private final Map<HeapId, Heap> others = new ConcurrentHashMap<>();
         private final AtomicLong awayNanos = new AtomicLong();
         private final ThreadLocal<Delay> delay = new ThreadLocal<>();
+        private final List<Mentions> sent = new CopyOnWriteArrayList<>();
+        private volatile boolean isStopped;
         private final Heap heap;
 
         private Process(long leaseMillis) {
@@ -137,6 +154,16 @@ final class EngineSpace implements AutoCloseable {
         void kill() {
             heap.keeper().end();
             apply(new PlainCommand.CloseSession(session));
+        }
+
+        /** Nothing that it asks from now on gets to the space, and its session is over, until that is run which is answered. */
+        Runnable stop() {
+            isStopped = true;
+            lose(new PlainCommand.AbandonSession(session));
+            return () -> {
+                lose(new PlainCommand.AbandonSession(session));
+                isStopped = false;
+            };
         }
 
         /** It's stopped for so long that its session is over, and the first thing that it asks then gets no answer. */
@@ -167,8 +194,12 @@ final class EngineSpace implements AutoCloseable {
 
         /** What a process finds that was stopped for too long: its session is over, and it has another. */
         void loseSession() {
+            lose(new PlainCommand.CloseSession(session));
+        }
+
+        private void lose(Command ending) {
             long lost = session;
-            apply(new PlainCommand.CloseSession(lost));
+            apply(ending);
             session = open();
             synchronized (EngineSpace.this) {
                 blocked.entrySet().removeIf(waiting -> {
@@ -191,8 +222,19 @@ final class EngineSpace implements AutoCloseable {
             return session;
         }
 
-        /** What another process is to have, as its bytes travel with a task. */
+        /** What another process is to have, as its bytes travel with a task that never ends. */
         byte[] send(Object value) {
+            var mentions = new Mentions();
+            sent.add(mentions);
+            return mentions.writing(() -> write(heap, value));
+        }
+
+        /** The same as a task's result. */
+        byte[] answer(Object value) {
+            return Mentions.inResult(() -> write(heap, value));
+        }
+
+        private static byte[] write(Heap heap, Object value) {
             try (var newcomers = new Newcomers(heap)) {
                 byte[] bytes = heap.write(value, newcomers);
                 heap.release(newcomers, java.util.List.of());
@@ -227,6 +269,9 @@ final class EngineSpace implements AutoCloseable {
         }
 
         private Outcome ask(HeapStep step) {
+            if (isStopped) {
+                await().forever().until(() -> !isStopped);
+            }
             Command.Origin origin = new Command.Origin(session, nextSequence());
             var later = new CompletableFuture<Outcome>();
             Outcome outcome;

@@ -267,6 +267,7 @@ class SynchronizersTest {
         for (Future<Integer> place : first) {
             place.get(20, TimeUnit.SECONDS);
         }
+        await().until(() -> mine.getNumberWaiting() == 1);
 
         assertThat(mine.await(20, TimeUnit.SECONDS)).isZero();
         assertThat(late.get(20, TimeUnit.SECONDS)).isEqualTo(1);

@@ -25,9 +25,7 @@ public sealed interface HeapCommand extends Command.OfSession {
 
         /** Whether it does anything that it must not do twice, even if nothing is granted to it. */
         public boolean hasEffect() {
-            return !step.changes().isEmpty()
-                    || !step.signals().isEmpty()
-                    || !step.releases().isEmpty();
+            return step.hasEffect() || !step.releases().isEmpty();
         }
 
         @Override

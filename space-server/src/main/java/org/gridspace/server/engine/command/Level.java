@@ -8,6 +8,7 @@ package org.gridspace.server.engine.command;
  *   <li>The first release, and how every space begins.
  *   <li>What a session took and hasn't confirmed is held while no client is attached to it. Registrations outlive sessions that end without having been closed.
  *       Templates can be for all versions of a class. There are heaps of shared objects.
+ *   <li>Steps in heaps have holders, and the garbage of heaps is collected.
  * </ol>
  */
 public final class Level {
@@ -18,7 +19,7 @@ public final class Level {
     public static final int OLDEST = FIRST;
 
     /** The newest that this release follows. */
-    public static final int NEWEST = 2;
+    public static final int NEWEST = 3;
 
     private Level() {}
 }

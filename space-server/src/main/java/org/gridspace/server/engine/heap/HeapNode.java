@@ -3,6 +3,8 @@ package org.gridspace.server.engine.heap;
 import it.unimi.dsi.fastutil.ints.Int2LongRBTreeMap;
 import it.unimi.dsi.fastutil.ints.Int2ObjectMap;
 import it.unimi.dsi.fastutil.ints.Int2ObjectRBTreeMap;
+import it.unimi.dsi.fastutil.ints.Int2ObjectSortedMap;
+import it.unimi.dsi.fastutil.ints.Int2ObjectSortedMaps;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.gridspace.vocabulary.heap.HeapKind;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class HeapNode {
     static final int BOUND_BYTES = 128;
 
+    /** So many pins are never taken away. */
+    public static final int FOR_GOOD = Integer.MAX_VALUE;
+
     private final long number;
     private final HeapKind kind;
     private final String type;
@@ -27,6 +32,8 @@ public final class HeapNode {
     private long writer;
     private long othersVersion;
     private int references;
+    private int pins;
+    private long found;
     private long weight;
     private @Nullable Chunk first;
     private @Nullable Int2ObjectRBTreeMap<Chunk> rest;
@@ -56,6 +63,8 @@ public final class HeapNode {
         writer = other.writer;
         othersVersion = other.othersVersion;
         references = other.references;
+        pins = other.pins;
+        found = other.found;
         weight = other.weight;
         first = other.first;
         rest = other.rest == null ? null : other.rest.clone();
@@ -116,6 +125,26 @@ public final class HeapNode {
 
     void countReferences(int change) {
         references += change;
+    }
+
+    /** How often bytes outside of the heap refer to it. */
+    public int pins() {
+        return pins;
+    }
+
+    /** It has so many pins from now on. */
+    public void pins(int count) {
+        pins = count;
+    }
+
+    /** The last collection that has found it; 0 for none. */
+    public long found() {
+        return found;
+    }
+
+    /** That collection has found it. */
+    public void found(long round) {
+        found = round;
     }
 
     /** As how much it counts. */
@@ -272,7 +301,26 @@ public final class HeapNode {
         return length;
     }
 
-    /** Visits all slots that refer to arrays. */
+    /** Visits the slots of the first chunk that there is from that one on; answers from which to go on, 0 if there are no more. */
+    int forEachSlot(int from, Consumer<byte[]> visitor) {
+        if (kind == HeapKind.BLOCK) {
+            return 0;
+        } else if (from == 0) {
+            if (first != null) {
+                forEachSlot((SlotChunk) first, visitor);
+            }
+            return rest == null ? 0 : 1;
+        }
+        Int2ObjectSortedMap<Chunk> left = rest == null ? Int2ObjectSortedMaps.emptyMap() : rest.tailMap(from);
+        if (left.isEmpty()) {
+            return 0;
+        }
+        int index = left.firstIntKey();
+        forEachSlot((SlotChunk) left.get(index), visitor);
+        return index + 1;
+    }
+
+    /** Visits all slots. */
     void forEachSlot(Consumer<byte[]> visitor) {
         if (kind == HeapKind.BLOCK) {
             return;
@@ -289,6 +337,10 @@ public final class HeapNode {
         for (int slot = 0; slot < chunk.size(); slot++) {
             visitor.accept(chunk.value(slot));
         }
+    }
+
+    boolean hasBound() {
+        return bound != null;
     }
 
     /** Which slots belong to sessions, and to which. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapChange;
+import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapPart;
@@ -16,7 +17,7 @@ import org.gridspace.vocabulary.heap.HeapReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of one heap, by number and in the order of their last changes. Arrays are counted by the slots that refer to them, and go with the last one. Confined to
+ * The nodes of one heap, by number and in the order of their last changes. Arrays are counted by the slots that refer to them, and go with the last one; a {@link Trace} finds all other garbage. Confined to
  * the engine's thread.
  */
 public final class HeapNodes {
@@ -24,6 +25,9 @@ public final class HeapNodes {
     private final Slots slots;
     private final ArrayDeque<HeapNode> unused = new ArrayDeque<>();
     private @Nullable HeapNode newest;
+    private @Nullable HeapNode oldest;
+    private @Nullable Trace trace;
+    private long lastObject;
     private String lastType = "";
     private long lastPlace;
     private long stamp;
@@ -45,9 +49,41 @@ public final class HeapNodes {
         this.slots = slots;
     }
 
-    /** The node with that number, or null. */
+    /** The node with that number; null if there is none, or it's known to be garbage. */
     public @Nullable HeapNode get(long number) {
+        HeapNode node = nodes.get(number);
+        return node != null && trace != null && trace.isGarbage(node) ? null : node;
+    }
+
+    /** The node with that number, garbage or not; or null. */
+    public @Nullable HeapNode any(long number) {
         return nodes.get(number);
+    }
+
+    /** The collection that is under way, or null. */
+    @Nullable
+    Trace trace() {
+        return trace;
+    }
+
+    void trace(@Nullable Trace its) {
+        trace = its;
+    }
+
+    /** The last change that made an object. */
+    public long lastObject() {
+        return lastObject;
+    }
+
+    /** As it was when a picture was taken. */
+    public void lastObject(long change) {
+        lastObject = change;
+    }
+
+    /** The node that was changed longest ago, or null. */
+    @Nullable
+    HeapNode oldest() {
+        return oldest;
     }
 
     public int size() {
@@ -69,8 +105,12 @@ public final class HeapNodes {
         return node.older;
     }
 
-    /** Why these changes can't be made, or null. Costs no more than they have parts. */
-    public @Nullable Problem problemOf(List<HeapChange> changes) {
+    /**
+     * Why these changes can't be made, or null. Costs no more than they have bytes.
+     *
+     * @param isTraced whether objects have to be there that they refer to, as arrays always have
+     */
+    public @Nullable Problem problemOf(List<HeapChange> changes, boolean isTraced) {
         if (changes.isEmpty()) {
             return null;
         }
@@ -89,10 +129,13 @@ public final class HeapNodes {
         }
         long more = 0;
         for (HeapChange change : changes) {
-            HeapNode node = nodes.get(change.node());
+            HeapNode node = change instanceof HeapChange.Made ? any(change.node()) : get(change.node());
             Problem problem = change instanceof HeapChange.Made its ? problemOf(its, node) : problemOf(node);
             if (problem == null) {
                 problem = problemOf(change, node, made);
+            }
+            if (problem == null && isTraced && kind(change, node) != HeapKind.BLOCK) {
+                problem = problemOfObjects(change.parts(), made);
             }
             if (problem != null) {
                 return problem;
@@ -146,12 +189,26 @@ public final class HeapNodes {
             }
             if (HeapReference.is(part.bytes())) {
                 long target = HeapReference.node(part.bytes());
-                if (!nodes.containsKey(target) && !made.contains(target)) {
+                if (isMissing(target, made)) {
                     return new Problem(Refusal.UNKNOWN_NODE, "an array that is referred to isn't there");
                 }
             }
         }
         return null;
+    }
+
+    /** Slots that belong to sessions have numbers, whatever they look like. */
+    private @Nullable Problem problemOfObjects(List<HeapPart> parts, LongOpenHashSet made) {
+        for (HeapPart part : parts) {
+            if (!part.bound() && !HeapReference.all(part.bytes(), target -> !isMissing(target, made))) {
+                return new Problem(Refusal.UNKNOWN_NODE, "a shared object that is referred to isn't there any more");
+            }
+        }
+        return null;
+    }
+
+    private boolean isMissing(long number, LongOpenHashSet made) {
+        return !made.contains(number) && get(number) == null;
     }
 
     private static HeapKind kind(HeapChange change, @Nullable HeapNode node) {
@@ -184,6 +241,8 @@ public final class HeapNodes {
                 weight += node.weight();
                 if (made.kind() != HeapKind.OBJECT) {
                     unused.add(node);
+                } else {
+                    lastObject = version;
                 }
             }
         }
@@ -207,9 +266,28 @@ public final class HeapNodes {
 
     /** Empties slots that belonged to a session which has ended. */
     public void empty(long number, int slot, long version) {
-        HeapNode node = own(number);
-        write(node, new HeapPart(slot, SlotChunk.EMPTY), version, 0);
-        touch(node, version, 0);
+        HeapNode any = any(number);
+        if (get(number) != null) {
+            HeapNode node = own(number);
+            write(node, new HeapPart(slot, SlotChunk.EMPTY), version, 0);
+            touch(node, version, 0);
+        } else if (any != null) {
+            removeGarbage(any);
+        }
+    }
+
+    /** Pins a node, if there is one of that number, or takes a pin away. */
+    void pin(long number, HeapCustody.Pinning how) {
+        HeapNode node = get(number);
+        if (node != null && node.pins() != HeapNode.FOR_GOOD) {
+            own(number)
+                    .pins(
+                            switch (how) {
+                                case FOR_GOOD -> HeapNode.FOR_GOOD;
+                                case UNTIL_READ -> node.pins() + 1;
+                                case READ -> Math.max(0, node.pins() - 1);
+                            });
+        }
     }
 
     private void write(HeapNode node, HeapPart part, long version, long session) {
@@ -219,6 +297,9 @@ public final class HeapNodes {
         long before = node.weight();
         byte[] old = node.write(part, version);
         if (node.kind() != HeapKind.BLOCK) {
+            if (trace != null) {
+                trace.keepAll(part.bytes());
+            }
             release(old);
             long owner = node.boundTo(part.at());
             long next = part.bound() ? session : 0;
@@ -237,13 +318,23 @@ public final class HeapNodes {
 
     /** A slot no longer has this. */
     private void release(byte[] slot) {
-        if (HeapReference.is(slot) && nodes.containsKey(HeapReference.node(slot))) {
-            HeapNode array = own(HeapReference.node(slot));
-            array.countReferences(-1);
-            if (array.references() == 0 && array.kind() != HeapKind.OBJECT) {
-                unused.add(array);
-            }
+        if (trace != null) {
+            trace.keepAll(slot);
         }
+        HeapNode array = uncount(slot);
+        if (array != null && array.references() == 0 && array.kind() != HeapKind.OBJECT) {
+            unused.add(array);
+        }
+    }
+
+    /** One slot less refers to an array; answers that, or null. */
+    private @Nullable HeapNode uncount(byte[] slot) {
+        if (!HeapReference.is(slot) || !nodes.containsKey(HeapReference.node(slot))) {
+            return null;
+        }
+        HeapNode array = own(HeapReference.node(slot));
+        array.countReferences(-1);
+        return array;
     }
 
     /** Removes arrays that nothing refers to, and what only they referred to. */
@@ -251,17 +342,29 @@ public final class HeapNodes {
         for (HeapNode each = unused.poll(); each != null; each = unused.poll()) {
             HeapNode node = nodes.get(each.number());
             if (node != null && node.references() == 0) {
-                nodes.remove(node.number());
-                unlink(node);
-                weight -= node.weight();
+                remove(node);
                 node.forEachSlot(this::release);
-                node.bound().forEach((slot, session) -> slots.freed(session, node.number(), slot));
             }
         }
     }
 
+    /** Removes what a collection hasn't found. An array that it has found stays though nothing refers to it then: a process has it. */
+    void removeGarbage(HeapNode node) {
+        remove(node);
+        node.forEachSlot(this::uncount);
+    }
+
+    private void remove(HeapNode node) {
+        nodes.remove(node.number());
+        unlink(node);
+        weight -= node.weight();
+        if (node.hasBound()) {
+            node.bound().forEach((slot, session) -> slots.freed(session, node.number(), slot));
+        }
+    }
+
     /** A node as it may be changed: copied if an image has it. */
-    private HeapNode own(long number) {
+    HeapNode own(long number) {
         HeapNode node = nodes.get(number);
         if (node.stamp() == stamp) {
             return node;
@@ -279,12 +382,18 @@ public final class HeapNodes {
         if (newest == node) {
             newest = copy;
         }
+        if (oldest == node) {
+            oldest = copy;
+        }
         node.older = null;
         node.newer = null;
         return copy;
     }
 
     private void touch(HeapNode node, long version, long session) {
+        if (trace != null) {
+            trace.keep(node.number());
+        }
         node.changed(version, session);
         unlink(node);
         link(node);
@@ -294,12 +403,20 @@ public final class HeapNodes {
         node.older = newest;
         if (newest != null) {
             newest.newer = node;
+        } else {
+            oldest = node;
         }
         newest = node;
         node.place(++lastPlace);
     }
 
     private void unlink(HeapNode node) {
+        if (trace != null) {
+            trace.leaves(node);
+        }
+        if (oldest == node) {
+            oldest = node.newer;
+        }
         if (node.older != null) {
             node.older.newer = node.newer;
         }

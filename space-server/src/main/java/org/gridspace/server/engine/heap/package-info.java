@@ -1,4 +1,4 @@
-/** The nodes of heaps of shared objects and what is in them. May import of the engine only {@code command}. */
+/** The nodes of heaps of shared objects, what is in them, and which of them are garbage. May import of the engine only {@code command}. */
 @NullMarked
 package org.gridspace.server.engine.heap;
 

@@ -29,6 +29,7 @@ final class HeapItems {
     static final int BYTES = 4;
     static final int HOLD = 5;
     static final int WAIT = 6;
+    static final int HOLDER = 7;
 
     static final int ENTERS = 0;
     static final int AWAITS_SIGNAL = 1;
@@ -56,7 +57,11 @@ final class HeapItems {
         }
         SharedHeap its = Restoration.found(heap, "a heap", source);
         switch (sort) {
-            case NODE -> readNode(its, source);
+            case NODE -> readNode(its, source, to);
+            case HOLDER -> {
+                Restoration.require(its.collector().isOn(), "a holder that can't be", source);
+                its.collector().holders().put(CollectorItems.holder(source));
+            }
             case SLOT -> readSlot(its, source, to);
             case BYTES -> {
                 HeapNode block = Restoration.found(node, "a node", source);
@@ -81,12 +86,20 @@ final class HeapItems {
                 0);
         read.restoreLease(source.number(), Parts.moment(source));
         read.restore(source.number(), source.number(), source.number());
+        if (hasCollectors(to)) {
+            read.nodes().lastObject(source.number());
+            read.collector().restore(CollectorItems.collector(source));
+        }
         Restoration.require(heaps.add(read), "a heap twice", source);
         heap = read;
         node = null;
     }
 
-    private void readNode(SharedHeap its, ByteSource source) throws MalformedBytesException {
+    private static boolean hasCollectors(Restoration to) {
+        return to.state().turn().level() >= CollectorItems.SINCE;
+    }
+
+    private void readNode(SharedHeap its, ByteSource source, Restoration to) throws MalformedBytesException {
         HeapNode read = its.nodes()
                 .restore(
                         source.u64(),
@@ -96,6 +109,10 @@ final class HeapItems {
                         source.number());
         node = Restoration.found(read, "a number of its own for a node", source);
         node.restore(source.number(), source.number(), source.number(), source.number(Integer.MAX_VALUE, "references"));
+        if (hasCollectors(to)) {
+            node.pins(source.number(HeapNode.FOR_GOOD, "pins"));
+            node.found(source.number());
+        }
     }
 
     private void readSlot(SharedHeap its, ByteSource source, Restoration to) throws MalformedBytesException {
@@ -127,17 +144,18 @@ final class HeapItems {
         long attachment = source.number();
         long order = to.given(source.number(), locks.lastOrder(), source);
         long deadline = Parts.moment(source);
+        long holder = hasCollectors(to) ? source.u64() : 0;
         long epoch = source.number();
         var wanted = HeapParts.wanted(source);
         HeapDemand demand;
         NamedLock lock;
         if (sort == WATCHES) {
             var watch = new HeapDemand.Watch(source.flag(), new LongOpenHashSet(source.numbers("tokens")));
-            demand = new HeapDemand(epoch, List.of(), wanted, watch);
+            demand = new HeapDemand(holder, epoch, List.of(), wanted, watch);
             lock = its.obtainWatchers(session.number());
         } else {
             lock = its.monitors().obtain(SharedHeap.nameOf(source.u64()));
-            demand = new HeapDemand(epoch, List.copyOf(HeapParts.tokens(source)), wanted, null);
+            demand = new HeapDemand(holder, epoch, List.copyOf(HeapParts.tokens(source)), wanted, null);
         }
         Restoration.require(locks.waitOf(order) == null, "a wait twice", source);
         String condition = sort == ENTERS || sort == WATCHES ? null : Heaps.SIGNAL;

@@ -9,8 +9,10 @@ import org.gridspace.server.bytes.BlockWriter;
 import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.engine.command.HeapParts;
 import org.gridspace.server.engine.command.Parts;
+import org.gridspace.server.engine.heap.Collector;
 import org.gridspace.server.engine.heap.HeapNode;
 import org.gridspace.server.engine.heap.HeapNodes;
+import org.gridspace.server.engine.heap.Holder;
 import org.gridspace.server.engine.session.HeapDemand;
 import org.gridspace.server.engine.session.LockHold;
 import org.gridspace.server.engine.session.LockWait;
@@ -25,6 +27,7 @@ import org.gridspace.vocabulary.heap.HeapLimits;
  * order. {@link HeapItems} reads them.
  */
 final class HeapSection implements ImageSection {
+    private final boolean hasCollectors;
     private final long lastNumber;
     private final long lastToken;
     private final List<Kept> heaps = new ArrayList<>();
@@ -37,6 +40,9 @@ final class HeapSection implements ImageSection {
             long epoch,
             long writer,
             long othersEpoch,
+            long lastObject,
+            Collector.State collector,
+            List<Holder> holders,
             HeapNodes.Frozen nodes,
             List<Held> holds,
             List<Waiting> waits) {}
@@ -47,6 +53,7 @@ final class HeapSection implements ImageSection {
             LockWait of, HeapDemand demand, int sort, long order, long deadlineMillis, long attachment) {}
 
     HeapSection(SpaceState state) {
+        hasCollectors = state.turn().level() >= CollectorItems.SINCE;
         lastNumber = state.heaps().lastNumber();
         lastToken = state.heaps().tokens().last();
         for (SharedHeap heap : state.heaps().all()) {
@@ -57,6 +64,9 @@ final class HeapSection implements ImageSection {
                     heap.epoch(),
                     heap.writer(),
                     heap.othersEpoch(),
+                    heap.nodes().lastObject(),
+                    heap.collector().state(),
+                    heap.collector().holders().all(),
                     heap.nodes().freeze(),
                     holds(heap),
                     waits(heap)));
@@ -113,7 +123,7 @@ final class HeapSection implements ImageSection {
         }
     }
 
-    private static void write(Kept kept, BlockWriter out) throws IOException {
+    private void write(Kept kept, BlockWriter out) throws IOException {
         ByteSink sink = out.sink();
         sink.u8(HeapItems.HEAP);
         sink.number(kept.heap().number());
@@ -124,7 +134,16 @@ final class HeapSection implements ImageSection {
         sink.number(kept.epoch());
         sink.number(kept.writer());
         sink.number(kept.othersEpoch());
+        if (hasCollectors) {
+            sink.number(kept.collector().isOn() ? kept.lastObject() : 0);
+            CollectorItems.write(kept.collector(), sink);
+        }
         out.endItem();
+        for (Holder holder : kept.holders()) {
+            sink.u8(HeapItems.HOLDER);
+            CollectorItems.write(holder, sink);
+            out.endItem();
+        }
         for (HeapNode node : kept.nodes().inOrder()) {
             write(node, out);
         }
@@ -143,7 +162,7 @@ final class HeapSection implements ImageSection {
         }
     }
 
-    private static void write(HeapNode node, BlockWriter out) throws IOException {
+    private void write(HeapNode node, BlockWriter out) throws IOException {
         ByteSink sink = out.sink();
         sink.u8(HeapItems.NODE);
         sink.u64(node.number());
@@ -155,6 +174,10 @@ final class HeapSection implements ImageSection {
         sink.number(node.writer());
         sink.number(node.othersVersion());
         sink.number(node.references());
+        if (hasCollectors) {
+            sink.number(node.pins());
+            sink.number(node.found());
+        }
         out.endItem();
         node.forEachChunk(new HeapNode.ChunkVisitor() {
             @Override
@@ -178,7 +201,7 @@ final class HeapSection implements ImageSection {
         });
     }
 
-    private static void write(Waiting waiting, ByteSink sink) {
+    private void write(Waiting waiting, ByteSink sink) {
         LockWait wait = waiting.of();
         HeapDemand demand = waiting.demand();
         HeapDemand.Watch watch = demand.watch();
@@ -188,6 +211,9 @@ final class HeapSection implements ImageSection {
         sink.number(waiting.attachment());
         sink.number(waiting.order());
         Parts.moment(waiting.deadlineMillis(), sink);
+        if (hasCollectors) {
+            sink.u64(demand.holder());
+        }
         sink.number(demand.epoch());
         HeapParts.wanted(demand.wanted(), sink);
         if (watch == null) {

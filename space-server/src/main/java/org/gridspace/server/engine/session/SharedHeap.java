@@ -4,6 +4,7 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectRBTreeMap;
 import java.util.Comparator;
 import java.util.TreeSet;
 import org.gridspace.server.engine.command.SpaceTime;
+import org.gridspace.server.engine.heap.Collector;
 import org.gridspace.server.engine.heap.HeapNodes;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ public final class SharedHeap implements HeapNodes.Slots {
     private final HeapId id;
     private final String name;
     private final HeapNodes nodes = new HeapNodes(this);
+    private final Collector collector = new Collector(nodes);
     private final LockNames monitors;
     private final Long2ObjectRBTreeMap<NamedLock> watchers = new Long2ObjectRBTreeMap<>();
     private final Long2ObjectRBTreeMap<LockWait> waits = new Long2ObjectRBTreeMap<>();
@@ -67,10 +69,14 @@ public final class SharedHeap implements HeapNodes.Slots {
         return nodes;
     }
 
+    public Collector collector() {
+        return collector;
+    }
+
     /** As how much more it counts than last time. */
     public long weigh() {
-        long more = nodes.weight() - weighed;
-        weighed = nodes.weight();
+        long more = nodes.weight() + collector.holders().weight() - weighed;
+        weighed += more;
         return more;
     }
 

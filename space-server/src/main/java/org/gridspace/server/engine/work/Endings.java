@@ -237,7 +237,7 @@ public final class Endings {
             abort(transaction);
         }
         locks.endOf(session);
-        heaps.endOf(session);
+        heaps.endOf(session, !restoring);
         if (restoring) {
             available(takes.restore(session), Arrival.RETURNED);
         } else {

@@ -11,10 +11,10 @@ import org.gridspace.server.engine.session.LockHold;
 import org.gridspace.server.engine.session.LockWait;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapStep;
-import org.jspecify.annotations.Nullable;
 
 /** Puts together what a session is told of a heap at the end of a step. Used for one answer. */
 final class HeapReport {
@@ -37,28 +37,37 @@ final class HeapReport {
 
     /** The news for a step that has waited. */
     static HeapNews of(SharedHeap heap, LockWait wait, HeapDemand demand, long token, boolean signalled) {
-        return of(heap, wait.session(), demand.epoch(), demand.wanted(), 0, token, signalled);
+        return new HeapReport(heap, wait.session(), demand.epoch()).news(demand, 0, false, token, signalled);
+    }
+
+    /** The news for a step that hasn't. */
+    static HeapNews of(SharedHeap heap, Session session, HeapStep step, long token, boolean signalled) {
+        return new HeapReport(heap, session, step.epoch())
+                .news(
+                        HeapDemand.of(step, session, List.of(), null),
+                        step.changes().size(),
+                        step.then() instanceof HeapCustody.Collect,
+                        token,
+                        signalled);
     }
 
     /**
-     * The news for a step.
+     * All of it.
      *
-     * @param epoch up to which change the process knows the heap
-     * @param wanted the nodes whose contents are to be in it
      * @param own how many changes the step itself has made
+     * @param collects whether it has asked for a collection
      */
-    static HeapNews of(
-            SharedHeap heap,
-            Session session,
-            long epoch,
-            List<HeapStep.Wanted> wanted,
-            int own,
-            long token,
-            boolean signalled) {
-        var report = new HeapReport(heap, session, epoch);
-        report.addWanted(wanted);
-        boolean all = !report.addChanged(HeapLimits.TOLD + own);
-        return new HeapNews(token, signalled, heap.epoch(), all, report.nodes, report.recalls());
+    private HeapNews news(HeapDemand demand, int own, boolean collects, long token, boolean signalled) {
+        addWanted(demand.wanted());
+        boolean all = heap.collector().wasForgotten(demand.holder(), epoch) || !addChanged(HeapLimits.TOLD + own);
+        return new HeapNews(
+                token,
+                signalled,
+                heap.epoch(),
+                all,
+                nodes,
+                recalls(),
+                heap.collector().roundFor(demand.holder(), collects));
     }
 
     private void addWanted(List<HeapStep.Wanted> wanted) {
@@ -132,11 +141,13 @@ final class HeapReport {
     }
 
     /** Whether there is the news that a step waits for. */
-    static boolean isDue(SharedHeap heap, Session session, long epoch, HeapDemand.@Nullable Watch watch) {
+    static boolean isDue(SharedHeap heap, Session session, HeapDemand demand) {
+        HeapDemand.Watch watch = demand.watch();
         if (watch == null) {
             return false;
         }
-        if (watch.changes() && heap.epochFor(session.number()) > epoch) {
+        if (watch.changes() && heap.epochFor(session.number()) > demand.epoch()
+                || heap.collector().asks(demand.holder())) {
             return true;
         }
         for (LockHold hold : session.recalls().values()) {

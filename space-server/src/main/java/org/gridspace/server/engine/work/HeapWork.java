@@ -10,7 +10,6 @@ import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.heap.Gathering;
 import org.gridspace.server.engine.heap.HeapNode;
-import org.gridspace.server.engine.heap.HeapNodes;
 import org.gridspace.server.engine.session.HeapDemand;
 import org.gridspace.server.engine.session.LockHold;
 import org.gridspace.server.engine.session.NamedLock;
@@ -18,11 +17,12 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SharedHeap;
 import org.gridspace.server.engine.session.Turn;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapLimits;
+import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.HeapStretch;
-import org.jspecify.annotations.Nullable;
 
 /** What sessions do with shared objects. {@code docs/design/heaps.md} has the reasons. Confined to the engine's thread. */
 final class HeapWork implements Families.Heaps<Session, Outcome> {
@@ -48,6 +48,8 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
         HeapStep step = request.step();
         if (turn.level() < 2) {
             return tooEarly();
+        } else if (turn.level() < 3 && step.holder() != 0) {
+            return refused(Refusal.BAD_REQUEST, "the space doesn't know holders yet");
         }
         SharedHeap known = heaps.get(step.heap());
         if (known == null && (step.leaseMillis() <= 0 || step.epoch() > 0)) {
@@ -81,12 +83,19 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
 
     private Outcome perform(SharedHeap heap, HeapCommand.Sync request, Session session, List<Long> kept) {
         HeapStep step = request.step();
+        long holder = HeapDemand.holderOf(step, session);
+        long dueMillis = heap.collector().dueMillis();
+        heap.collector().join(holder, heap.epoch(), turn.nowMillis());
         if (!step.changes().isEmpty()) {
             long version = heap.change(session.number());
             heap.nodes().change(step.changes(), version, session.number());
-            heaps.weigh(heap);
+            heap.collector().keepUp(step.changes().size());
             heaps.changed(heap, session.number());
         }
+        if (step.then() instanceof HeapCustody custody) {
+            heap.collector().hear(holder, custody, turn.nowMillis());
+        }
+        heaps.review(heap, dueMillis);
         step.signals().forEach(signal -> heaps.signal(heap, signal.node(), signal.all()));
         for (HeapStep.Monitor each : step.releases()) {
             LockHold hold = session.monitors().get(each.token());
@@ -98,7 +107,7 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
         if (then instanceof HeapStep.Enter enter) {
             return enter(heap, request, session, enter, kept);
         } else if (then instanceof HeapStep.Await await) {
-            var demand = new HeapDemand(step.epoch(), kept, step.wanted(), null);
+            var demand = HeapDemand.of(step, session, kept, null);
             LockHold hold = session.monitors().get(await.monitor().token());
             locks.add(hold.lock(), request, session, Heaps.SIGNAL, demand);
             locks.end(hold);
@@ -123,25 +132,26 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
         } else if (enter.timeoutMillis() == 0) {
             return answer(heap, session, step, 0, false);
         }
-        locks.add(monitor, request, session, null, new HeapDemand(step.epoch(), kept, step.wanted(), null));
+        locks.add(monitor, request, session, null, HeapDemand.of(step, session, kept, null));
         return new Outcome.Blocked();
     }
 
     private Outcome watch(SharedHeap heap, HeapCommand.Sync request, Session session, HeapStep.Watch watch) {
         HeapStep step = request.step();
         var news = new HeapDemand.Watch(watch.changes(), new LongOpenHashSet(watch.known()));
-        if (watch.timeoutMillis() == 0 || HeapReport.isDue(heap, session, step.epoch(), news)) {
+        var demand = HeapDemand.of(step, session, List.of(), news);
+        if (watch.timeoutMillis() == 0 || HeapReport.isDue(heap, session, demand)) {
             return answer(heap, session, step, 0, false);
         }
-        var demand = new HeapDemand(step.epoch(), List.of(), step.wanted(), news);
         locks.add(heap.obtainWatchers(session.number()), request, session, null, demand);
         return new Outcome.Blocked();
     }
 
-    /** What a session is told at the end of a step. */
-    static Outcome.Synced answer(SharedHeap heap, Session session, HeapStep step, long token, boolean signalled) {
-        return new Outcome.Synced(HeapReport.of(
-                heap, session, step.epoch(), step.wanted(), step.changes().size(), token, signalled));
+    /** What a session is told at the end of a step, and may know from then on. */
+    private Outcome.Synced answer(SharedHeap heap, Session session, HeapStep step, long token, boolean signalled) {
+        HeapNews news = HeapReport.of(heap, session, step, token, signalled);
+        heap.collector().heard(HeapDemand.holderOf(step, session), session.number(), heap.epoch(), turn.nowMillis());
+        return new Outcome.Synced(news);
     }
 
     /** A step that was done is asked for again: it has the same token, and the news of now. */
@@ -203,10 +213,5 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
 
     private static Outcome.Refused tooEarly() {
         return refused(Refusal.BAD_REQUEST, "the space doesn't know shared objects yet");
-    }
-
-    /** Why changes can't be made, as an outcome. */
-    static Outcome.@Nullable Refused refusalOf(HeapNodes.@Nullable Problem problem) {
-        return problem == null ? null : refused(problem.reason(), problem.detail());
     }
 }

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.Deadlines;
+import org.gridspace.server.engine.heap.Collector;
 import org.gridspace.server.engine.session.LockHold;
 import org.gridspace.server.engine.session.LockWait;
 import org.gridspace.server.engine.session.NamedLock;
@@ -67,8 +68,25 @@ public final class Heaps implements Deadlines.Owner {
     }
 
     /** A heap may count as more or less than before. */
-    void weigh(SharedHeap heap) {
+    private void weigh(SharedHeap heap) {
         weight += heap.weigh();
+    }
+
+    /**
+     * Something has happened in a heap: a collection may have to begin, which all hear of who wait for news, or to go on sooner.
+     *
+     * @param dueMillis when it was to go on before
+     */
+    void review(SharedHeap heap, long dueMillis) {
+        Collector collector = heap.collector();
+        if (collector.isWanted()) {
+            collector.begin(heap.change(heap.writer()), turn.nowMillis());
+            changed(heap, 0);
+        }
+        if (collector.dueMillis() != dueMillis) {
+            deadlines.note(heap.number(), collector.dueMillis());
+        }
+        weigh(heap);
     }
 
     /** What is in heaps has been put into them by an image. */
@@ -92,7 +110,11 @@ public final class Heaps implements Deadlines.Owner {
 
     /** A heap that isn't there yet. Its changes are counted from space time, so that nobody who knew an earlier one of that number takes its changes for old. */
     SharedHeap empty(HeapId id, String name) {
-        return new SharedHeap(lastNumber + 1, id, name, tokens, TokenCounter.least(turn.nowMillis()));
+        var heap = new SharedHeap(lastNumber + 1, id, name, tokens, TokenCounter.least(turn.nowMillis()));
+        if (turn.level() >= 3) {
+            heap.collector().turnOn();
+        }
+        return heap;
     }
 
     /** A heap is there from now on; false if there is one of its number or name. */
@@ -103,7 +125,7 @@ public final class Heaps implements Deadlines.Owner {
         }
         lastNumber = Math.max(lastNumber, heap.number());
         weigh(heap);
-        deadlines.note(heap.number(), heap.expiresAtMillis());
+        deadlines.note(heap.number(), deadlineOf(heap.number()));
         return isNew;
     }
 
@@ -116,15 +138,29 @@ public final class Heaps implements Deadlines.Owner {
         }
     }
 
-    /** Ends the heaps whose time is up. */
+    /** Ends the heaps whose time is up, and goes on with the collection of one. */
     void expire() {
+        boolean hasCollected = false;
         long number;
         while ((number = deadlines.pollDue(turn.nowMillis())) >= 0) {
             SharedHeap due = byNumber.get(number);
-            if (due != null) {
+            if (due != null && due.expiresAtMillis() <= turn.nowMillis()) {
                 end(due);
+            } else if (due != null) {
+                collect(due, hasCollected);
+                hasCollected = true;
             }
         }
+    }
+
+    private void collect(SharedHeap heap, boolean later) {
+        if (later) {
+            heap.collector().postpone(turn.nowMillis());
+        } else {
+            heap.collector().work(turn.nowMillis());
+        }
+        deadlines.note(heap.number(), deadlineOf(heap.number()));
+        review(heap, heap.collector().dueMillis());
     }
 
     /** With all that is in it: who waits there is told, and monitors are nobody's. */
@@ -151,15 +187,24 @@ public final class Heaps implements Deadlines.Owner {
     void beginTerm() {
         for (SharedHeap heap : byNumber.values()) {
             heap.prolong(heap.leaseMillis(), turn.nowMillis());
+            heap.collector().holders().beginTerm(turn.nowMillis());
         }
     }
 
-    /** A session has ended: the slots that belonged to it become empty, and who waits at their nodes for a signal gets one. */
-    void endOf(Session session) {
+    /**
+     * A session has ended: the slots that belonged to it become empty, and who waits at their nodes for a signal gets one.
+     *
+     * @param isClosed whether its client has ended it, in good order
+     */
+    void endOf(Session session, boolean isClosed) {
         for (SharedHeap heap : byNumber.values()) {
             TreeSet<SharedHeap.Place> slots = heap.boundTo(session.number());
             if (slots != null) {
                 empty(heap, new ArrayList<>(slots));
+            }
+            long dueMillis = heap.collector().dueMillis();
+            if (heap.collector().endOf(session.number(), isClosed && session.scope() == null, turn.nowMillis())) {
+                review(heap, dueMillis);
             }
         }
     }
@@ -199,7 +244,9 @@ public final class Heaps implements Deadlines.Owner {
     @Override
     public long deadlineOf(long number) {
         SharedHeap heap = byNumber.get(number);
-        return heap == null ? SpaceTime.NEVER : heap.expiresAtMillis();
+        return heap == null
+                ? SpaceTime.NEVER
+                : Math.min(heap.expiresAtMillis(), heap.collector().dueMillis());
     }
 
     @Override

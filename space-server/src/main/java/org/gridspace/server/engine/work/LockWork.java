@@ -214,7 +214,7 @@ public final class LockWork implements Families.Locks<Session, Outcome> {
         var due = new ArrayList<LockWait>();
         for (LockWait wait : watchers.line().wanted()) {
             HeapDemand demand = wait.demand();
-            if (demand != null && HeapReport.isDue(heap, wait.session(), demand.epoch(), demand.watch())) {
+            if (demand != null && HeapReport.isDue(heap, wait.session(), demand)) {
                 due.add(wait);
             }
         }

@@ -233,6 +233,7 @@ public final class Locks implements Deadlines.Owner {
             turn.complete(
                     wait.origin(),
                     new Outcome.Synced(HeapReport.of(heap, wait, demand, granted.token(), granted.signalled())));
+            heap.collector().heard(demand.holder(), wait.session().number(), heap.epoch(), turn.nowMillis());
         } else {
             turn.complete(wait.origin(), outcome);
         }

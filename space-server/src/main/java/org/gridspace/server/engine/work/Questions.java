@@ -10,6 +10,7 @@ import org.gridspace.server.engine.entries.Contents;
 import org.gridspace.server.engine.entries.Pattern;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeTree;
+import org.gridspace.server.engine.session.HeapDemand;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Sessions;
 import org.gridspace.server.engine.session.SharedHeap;
@@ -51,7 +52,7 @@ public final class Questions {
         return null;
     }
 
-    /** Reads a node, or brings a process up to date that neither changes nor wants anything, nor keeps the heap alive. */
+    /** Reads a node, or brings a process up to date that neither changes nor wants anything, nor keeps the heap alive, nor has to be noted as a holder. */
     private @Nullable Outcome answer(HeapCommand request, Session session) {
         if (!isNew(request.origin().sequence(), session)) {
             return null;
@@ -64,8 +65,11 @@ public final class Questions {
             boolean asks = !sync.hasEffect()
                     && step.then() instanceof HeapStep.Nothing
                     && (step.leaseMillis() <= 0 || session.scope() != null);
-            return heap != null && asks && new StepChecks(heap, session, step).refusal() == null
-                    ? HeapWork.answer(heap, session, step, 0, false)
+            return heap != null
+                            && asks
+                            && heap.collector().knowsEnoughOf(HeapDemand.holderOf(step, session))
+                            && new StepChecks(heap, session, step).refusal() == null
+                    ? new Outcome.Synced(HeapReport.of(heap, session, step, 0, false))
                     : null;
         }
         return null;

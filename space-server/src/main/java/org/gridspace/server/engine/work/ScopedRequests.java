@@ -192,7 +192,8 @@ final class ScopedRequests
                         step.signals(),
                         step.releases(),
                         step.then(),
-                        step.wanted()));
+                        step.wanted(),
+                        step.holder()));
     }
 
     @Override

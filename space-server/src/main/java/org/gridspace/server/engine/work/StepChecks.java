@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Set;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.heap.HeapNode;
+import org.gridspace.server.engine.heap.HeapNodes;
 import org.gridspace.server.engine.session.LockHold;
 import org.gridspace.server.engine.session.LockWait;
 import org.gridspace.server.engine.session.NamedLock;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SharedHeap;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.SharedType;
@@ -44,8 +46,20 @@ final class StepChecks {
         if (lost != null) {
             return lost;
         }
-        Outcome.Refused problem = HeapWork.refusalOf(heap.nodes().problemOf(step.changes()));
-        return problem == null ? refusalToWait() : problem;
+        HeapNodes.Problem problem = heap.nodes().problemOf(step.changes(), step.holder() != 0);
+        return problem == null ? refusalToWait() : refused(problem.reason(), problem.detail() + garbage(problem));
+    }
+
+    /** Why there may be more in a full heap than lives. */
+    private String garbage(HeapNodes.Problem problem) {
+        if (problem.reason() != Refusal.LIMIT || step.holder() == 0) {
+            return "";
+        } else if (!heap.collector().isOn()) {
+            return "; those that nothing reaches count, too, as a program, worker or host of an earlier release has had to do with them";
+        }
+        return heap.collector().holders().areMissed()
+                ? "; those count, too, that a program may have which doesn't answer, until it has been silent for ten minutes"
+                : "";
     }
 
     private boolean isPossible() {
@@ -53,7 +67,8 @@ final class StepChecks {
                 && step.changes().size() <= HeapLimits.ITEMS
                 && step.signals().size() <= HeapLimits.ITEMS
                 && step.releases().size() <= HeapLimits.ITEMS
-                && step.wanted().size() <= HeapLimits.ITEMS;
+                && step.wanted().size() <= HeapLimits.ITEMS
+                && step.holder() >= 0;
         HeapStep.Wait then = step.then();
         if (then instanceof HeapStep.Enter enter) {
             return fits && enter.timeoutMillis() >= 0;
@@ -61,6 +76,8 @@ final class StepChecks {
             return fits && await.timeoutMillis() > 0;
         } else if (then instanceof HeapStep.Watch watch) {
             return fits && watch.timeoutMillis() >= 0 && watch.known().size() <= HeapLimits.ITEMS;
+        } else if (then instanceof HeapCustody custody) {
+            return fits && step.holder() != 0 && custody.nodes().size() <= HeapLimits.ITEMS;
         }
         return fits;
     }

@@ -1,0 +1,56 @@
+package org.gridspace.wire;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.gridspace.vocabulary.heap.HeapCustody;
+import org.gridspace.vocabulary.heap.HeapLimits;
+
+/** What holders say about garbage, as it stands in a step in the place of a wait. Static functions. */
+final class CustodyCodec {
+    private static final int HAS = 5;
+    private static final int PIN = 6;
+    private static final int COLLECT = 7;
+
+    private CustodyCodec() {}
+
+    static void write(HeapCustody custody, WireWriter out) {
+        if (custody instanceof HeapCustody.Has has) {
+            out.u8(HAS);
+            out.number(has.round());
+            writeNodes(has.nodes(), out);
+            out.u8(has.isLast() ? 1 : 0);
+        } else if (custody instanceof HeapCustody.Pin pin) {
+            out.u8(PIN);
+            out.u8(pin.how().ordinal());
+            writeNodes(pin.nodes(), out);
+        } else if (custody instanceof HeapCustody.Collect collect) {
+            out.u8(COLLECT);
+            out.number(collect.after());
+        }
+    }
+
+    /** What follows its first byte. */
+    static HeapCustody read(int kind, WireReader in) throws WireFormatException {
+        return switch (kind) {
+            case HAS -> new HeapCustody.Has(in.number(), readNodes(in), RequestCodec.readFlag(in));
+            case PIN -> new HeapCustody.Pin(in.constant(HeapCustody.Pinning.values(), "pinning"), readNodes(in));
+            case COLLECT -> new HeapCustody.Collect(in.number());
+
+            default -> throw new WireFormatException("unknown wait " + kind);
+        };
+    }
+
+    private static void writeNodes(List<Long> nodes, WireWriter out) {
+        out.number(nodes.size());
+        nodes.forEach(out::u64);
+    }
+
+    private static List<Long> readNodes(WireReader in) throws WireFormatException {
+        int count = in.count(HeapLimits.ITEMS, Long.BYTES, "nodes that are kept");
+        var nodes = new ArrayList<Long>(count);
+        for (int i = 0; i < count; i++) {
+            nodes.add(in.u64());
+        }
+        return nodes;
+    }
+}
