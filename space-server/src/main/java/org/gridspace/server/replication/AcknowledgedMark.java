@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -28,26 +29,33 @@ final class AcknowledgedMark implements AutoCloseable {
         this.index = index;
     }
 
-    /** That of a space's directory. */
+    /** That of a space's directory, which has been checked: damage was told then. */
     static AcknowledgedMark of(Path group) throws IOException {
-        return new AcknowledgedMark(group.resolve(NAME), read(group));
+        Path file = group.resolve(NAME);
+        return new AcknowledgedMark(file, indexIn(file).orElse(-1));
     }
 
-    /** The last entry that was certainly acknowledged; -1 if that isn't known. */
+    /** The last entry that was certainly acknowledged; -1 if that isn't known, with a warning if the file is damaged. */
     static long read(Path group) throws IOException {
         Path file = group.resolve(NAME);
-        if (!Files.exists(file)) {
-            return -1;
-        }
-        byte[] bytes = Files.readAllBytes(file);
-        if (bytes.length != SIZE || ByteBuffer.wrap(bytes).getLong(Long.BYTES) != checksum(bytes)) {
+        OptionalLong index = indexIn(file);
+        if (index.isEmpty() && Files.exists(file)) {
             LOG.log(
                     Level.WARNING,
                     file
                             + " isn't as it was written: the log is used as it is, and if it ended early, that wouldn't be noticed");
-            return -1;
         }
-        return ByteBuffer.wrap(bytes).getLong();
+        return index.orElse(-1);
+    }
+
+    private static OptionalLong indexIn(Path file) throws IOException {
+        if (!Files.exists(file) || Files.size(file) != SIZE) {
+            return OptionalLong.empty();
+        }
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+        return bytes.getLong(Long.BYTES) == checksum(bytes.array())
+                ? OptionalLong.of(bytes.getLong())
+                : OptionalLong.empty();
     }
 
     private static long checksum(byte[] bytes) {
@@ -71,6 +79,7 @@ final class AcknowledgedMark implements AutoCloseable {
     }
 
     private synchronized void write(long upTo) throws IOException {
+        boolean isFirst = open == null;
         if (open == null) {
             open = new RandomAccessFile(file.toFile(), "rw");
         }
@@ -78,6 +87,9 @@ final class AcknowledgedMark implements AutoCloseable {
         ByteBuffer.wrap(bytes).putLong(Long.BYTES, checksum(bytes));
         open.seek(0);
         open.write(bytes);
+        if (isFirst) {
+            open.setLength(SIZE); // a damaged one may be longer
+        }
         index = upTo;
     }
 

@@ -14,11 +14,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is kept of a space is damaged in every way, and started from. */
 class StorageCheckTest {
@@ -100,6 +104,28 @@ class StorageCheckTest {
             place.awaitLeading();
             return place.journal().numbers();
         }
+    }
+
+    /** How often a start warns of the mark. */
+    private int warningsOfTheMark() throws IOException {
+        var warnings = new AtomicInteger();
+        Logger logger = Logger.getLogger(AcknowledgedMark.class.getName());
+        logger.setFilter(record -> warnings.incrementAndGet() < 0);
+        try {
+            assertThat(reopened()).isEqualTo(Place.upTo(COMMANDS));
+        } finally {
+            logger.setFilter(null);
+        }
+        return warnings.get();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {16, 17})
+    void mark_damaged_isWarnedOfOnceAndMadeAnew(int length) throws Exception {
+        Files.write(group().resolve("acknowledged"), new byte[length]);
+
+        assertThat(warningsOfTheMark()).isOne();
+        assertThat(AcknowledgedMark.read(group())).isPositive();
     }
 
     @Test
