@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts what happens in a space from look to look, whoever leads it. Each host counts since it has its state; hosts that have it since the same moment have counted the same, except for reads, which only
- * the leader knows. Of a host that began at another moment what was written is known by the numbers of entries, and what was taken by those that have gone. Confined to one thread at a time.
+ * the leader knows. Of a host that began at another moment what was written is known by the numbers of entries. What was taken is never guessed from the entries that have gone, as they may have
+ * expired: it counts from the first look at such a host, or from its beginning if that came after the look before. Confined to one thread at a time.
  */
 final class Ledger {
     private static final int MOST_TYPES = 1024;
@@ -39,7 +40,6 @@ final class Ledger {
         if (isAnother) { // a new space under the old name: all that it has counted is new
             bySince.clear();
             readsAt.clear();
-            bySince.put(figures.sinceMillis(), new Seen(Map.of(), new HashMap<>(totals), total));
         }
         if (before != null) {
             count(figures, isAnother ? null : before, place);
@@ -58,9 +58,12 @@ final class Ledger {
     private void count(Answer.Figures figures, Answer.@Nullable Figures before, String place) {
         Count sum = sum(figures);
         long written = figures.lastEntry() - (before == null ? 0 : before.lastEntry());
-        Seen seen = bySince.get(figures.sinceMillis());
-        long taken = seen != null ? taken(seen, figures) : before == null ? 0 : gone(before, figures, written);
         boolean isNew = before == null || figures.sinceMillis() > before.nowMillis();
+        if (isNew) {
+            bySince.putIfAbsent(figures.sinceMillis(), new Seen(Map.of(), new HashMap<>(totals), total));
+        }
+        Seen seen = bySince.get(figures.sinceMillis());
+        long taken = seen == null ? 0 : taken(seen, figures);
         long read = sum.read() - readsAt.getOrDefault(key(figures, place), isNew ? 0 : sum.read());
         total = total.plus(Math.max(0, written), Math.max(0, taken), Math.max(0, read));
     }
@@ -74,13 +77,6 @@ final class Ledger {
             totals.put(type.type(), counted(seen, type, then));
         }
         return taken;
-    }
-
-    /** What was taken at most: entries that have gone, and no more than a host has counted that was there before. */
-    private static long gone(Answer.Figures before, Answer.Figures figures, long written) {
-        long gone = entries(before) + written - entries(figures);
-        boolean isLater = figures.sinceMillis() > before.nowMillis();
-        return isLater ? gone : Math.min(sum(figures).taken(), gone);
     }
 
     /** What a host had counted of a type when it was looked at. */
@@ -105,10 +101,6 @@ final class Ledger {
             sum = sum.plus(type.written(), type.taken(), type.read());
         }
         return sum;
-    }
-
-    private static long entries(Answer.Figures figures) {
-        return figures.types().stream().mapToLong(Answer.TypeFigures::entries).sum();
     }
 
     /** All that has happened. */

@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import org.gridspace.entry.EntryType;
@@ -88,8 +89,11 @@ class LedgerTest {
     }
 
     private void write(int type) {
-        apply(new Command.Write(
-                new Command.Origin(session, ++sequence), 0, new NewEntry(type, FIELDS, Long.MAX_VALUE)));
+        write(type, Long.MAX_VALUE);
+    }
+
+    private void write(int type, long leaseMillis) {
+        apply(new Command.Write(new Command.Origin(session, ++sequence), 0, new NewEntry(type, FIELDS, leaseMillis)));
         written++;
     }
 
@@ -136,13 +140,61 @@ class LedgerTest {
         assertThat(ledger.of(1).written()).isEqualTo(1_000);
     }
 
+    @Test
+    void entriesThatExpire_beforeANewerHostLeads_areNotTaken() throws IOException {
+        begin();
+        for (int i = 0; i < 10; i++) {
+            write(1, 100);
+            write(2);
+        }
+        look();
+        now += 200;
+        write(2);
+        replace(1);
+        take(2);
+        leader = 1;
+        look();
+        assertThat(ledger.total().taken()).isEqualTo(1);
+        assertThat(ledger.of(2).taken()).isEqualTo(1);
+    }
+
+    @Test
+    void entriesThatExpire_beforeAHostWithEarlierTakesLeads_areNotTaken() throws IOException {
+        begin();
+        replace(1);
+        for (int i = 0; i < 10; i++) {
+            write(1, 100);
+            write(2);
+            take(2);
+        }
+        look();
+        now += 200;
+        write(2);
+        leader = 1;
+        look();
+        assertThat(ledger.total().taken()).isZero();
+    }
+
+    @Test
+    void lastEntryOfAClass_takenAtAHostThatHasItFromAnImage_isCounted() throws IOException {
+        begin();
+        write(1);
+        replace(0);
+        look();
+        take(1);
+        look();
+        assertThat(ledger.total().taken()).isEqualTo(1);
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void leadersThatChange_countEverythingOnce(long seed) throws IOException {
+    void leadersThatChange_countNothingTwice_andMissTakesOnlyAtTheFirstLookAtAHost(long seed) throws IOException {
         var random = new Random(seed);
         begin();
         look();
+        var known = new HashSet<>(List.of(0L));
         for (int i = 0; i < 200; i++) {
+            long missed = taken - ledger.total().taken();
             for (int each = random.nextInt(50); each > 0; each--) {
                 int type = 1 + random.nextInt(2);
                 switch (random.nextInt(3)) {
@@ -152,6 +204,8 @@ class LedgerTest {
                 }
             }
             look();
+            boolean isFirstLook = known.add(replicas.get(leader).since);
+            assertThat(ledger.total().taken()).isBetween(isFirstLook ? 0 : taken - missed, taken);
             if (random.nextInt(5) == 0) {
                 leader = random.nextInt(replicas.size());
             } else if (random.nextInt(5) == 0) {
@@ -159,7 +213,6 @@ class LedgerTest {
                 replace(other);
             }
             assertThat(ledger.total().written()).isEqualTo(written);
-            assertThat(ledger.total().taken()).isEqualTo(taken);
             assertThat(ledger.total().read()).isLessThanOrEqualTo(read);
         }
         assertThat(ledger.total().read()).isPositive();

@@ -108,7 +108,7 @@ public final class Insights {
         List<Answer.TypeFigures> types = new ArrayList<>();
         for (TypeNode node : state.types().nodes()) {
             Answer.TypeFigures figures = figures(node);
-            if (figures.entries() > 0 || figures.written() > 0) {
+            if (figures.entries() > 0 || figures.written() > 0 || figures.taken() > 0) {
                 types.add(figures);
             }
         }
