@@ -15,6 +15,8 @@ export interface Figures {
   written: number;
   taken: number;
   read: number;
+  /** Up to which moment the rates are: frames in quick succession have the same. */
+  ratesUntil: number;
   heapUsed: number;
   heapMost: number;
   diskFree: number;

@@ -20,16 +20,17 @@
     const before: { points: Point[] } = await get<{ points: Point[] }>(of(space, '/history')).catch(() => ({
       points: [],
     }));
-    points = [...before.points, ...points];
+    const until: number = before.points.at(-1)?.at ?? 0;
+    points = [...before.points, ...points.filter((point) => point.at > until)];
   }
 
   $effect(() => {
     if (frame) {
-      const { written, taken, read, entries } = frame.figures;
-      const next: Point = { at: frame.now, written, taken, read, entries };
+      const { ratesUntil, written, taken, read, entries } = frame.figures;
+      const next: Point = { at: ratesUntil, written, taken, read, entries };
       queueMicrotask((): void => {
         const last: Point | undefined = points[points.length - 1];
-        if (!last || next.at > last.at) {
+        if (next.at > (last?.at ?? 0)) {
           points = [...points.filter((point) => point.at > next.at - HOUR).slice(-3600), next];
         }
       });

@@ -100,7 +100,7 @@
 <div class="legend">
   {#each series as each (each.name)}<span class={each.color}>{each.name}</span>{/each}
 </div>
-<div bind:this={holder} role="img" aria-label="Operations a second in the last hour"></div>
+<div bind:this={holder} role="img" aria-label="Operations a second in the last hour" data-points={points.length}></div>
 
 <style>
   .legend {

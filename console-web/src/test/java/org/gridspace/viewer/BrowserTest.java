@@ -212,6 +212,26 @@ class BrowserTest {
     }
 
     @Test
+    void chart_historyThatComesAfterAFrameOfItsTime_hasThatMomentOnce() {
+        open("waits");
+        await(".foot", "Live");
+        browser.executeScript("""
+                const end = Date.now() + 3600000;
+                const points = Array.from({length: 100}, (_, i) => ({at: end - 99 + i, written: 1, taken: 0, read: 0, entries: 0}));
+                const real = fetch;
+                window.fetch = (path, init) => path.includes('/history')
+                    ? new Promise(come => window.come = () => come(Response.json({points})))
+                    : real(path, init);
+                location.hash = '#/shop';
+                """);
+        WebElement chart = await("[data-points]:not([data-points='0'])", "");
+        browser.executeScript("come()");
+        new WebDriverWait(browser, Duration.ofSeconds(60), Duration.ofMillis(100))
+                .until(page -> Integer.parseInt(chart.getDomAttribute("data-points")) >= 100);
+        assertThat(chart.getDomAttribute("data-points")).isEqualTo("100");
+    }
+
+    @Test
     void overview_showsWhatProgramsShare() {
         try (HostedGrid grid = HostedGrid.around(new RemoteSpace(space.address()), (code, program) -> {})) {
             grid.atomicLong("<i>hits</i>").incrementAndGet();

@@ -55,6 +55,7 @@ public record Overview(
      * @param written how many are written in a second
      * @param taken how many are taken
      * @param read how many are read
+     * @param ratesUntil up to which moment of the space's clock these three are; looks in quick succession have the same
      * @param heapUsed what lives in the heap of the host that leads
      * @param heapMost above which it refuses writes
      * @param diskFree what is free where the space is kept
@@ -71,6 +72,7 @@ public record Overview(
             double written,
             double taken,
             double read,
+            long ratesUntil,
             long heapUsed,
             long heapMost,
             long diskFree,

@@ -13,6 +13,7 @@ final class Pace {
     private Rates rates = new Rates(0, 0, 0);
     private Map<Integer, Rates> ratesOfTypes = Map.of();
     private long sinceNanos;
+    private long untilMillis;
     private boolean begun;
 
     /** Operations a second. */
@@ -26,10 +27,15 @@ final class Pace {
         }
     }
 
-    /** Another look. Two that come right after one another count as one: little of little says nothing. */
-    void note(Ledger ledger, Iterable<Integer> numbers, long nanos) {
+    /**
+     * Another look. Two that come right after one another count as one: little of little says nothing.
+     *
+     * @param nowMillis the space's clock
+     * @return whether it has counted
+     */
+    boolean note(Ledger ledger, Iterable<Integer> numbers, long nanos, long nowMillis) {
         if (begun && nanos - sinceNanos < SHORTEST_NANOS) {
-            return;
+            return false;
         }
         if (begun) {
             rates = Rates.between(total, ledger.total(), nanos - sinceNanos);
@@ -43,7 +49,14 @@ final class Pace {
         numbers.forEach(type -> types.put(type, ledger.of(type)));
         total = ledger.total();
         sinceNanos = nanos;
+        untilMillis = nowMillis;
         begun = true;
+        return true;
+    }
+
+    /** Up to which moment of the space's clock the rates are. */
+    long untilMillis() {
+        return untilMillis;
     }
 
     /** Of all entries. */

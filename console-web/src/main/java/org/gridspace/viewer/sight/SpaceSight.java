@@ -147,7 +147,7 @@ public final class SpaceSight implements AutoCloseable {
                         now,
                         0,
                         alerts,
-                        new Overview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+                        new Overview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
                         List.of(),
                         List.of(),
                         hosts,
@@ -184,10 +184,14 @@ public final class SpaceSight implements AutoCloseable {
         if (round++ % 2 == 0) {
             waits.refresh(space, figures);
         }
-        pace.note(ledger, figures.types().stream().map(Answer.TypeFigures::type).toList(), nanos);
-        List<Overview.ClassFigures> classes = classes(space, figures);
+        List<Integer> numbers =
+                figures.types().stream().map(Answer.TypeFigures::type).toList();
+        boolean hasCounted = pace.note(ledger, numbers, nanos, figures.nowMillis());
+        List<Overview.ClassFigures> classes = classes(space, figures, numbers);
         Overview.Figures sums = sums(figures, classes);
-        history.add(figures.nowMillis(), nanos, ledger.total(), sums.entries());
+        if (hasCounted) {
+            history.add(figures.nowMillis(), nanos, ledger.total(), sums.entries());
+        }
         List<Overview.Alert> alerts = Alerts.of(name, figures, hosts, waits.lines(), transactions, names.all());
         return new Overview(
                 name,
@@ -202,9 +206,8 @@ public final class SpaceSight implements AutoCloseable {
                 0);
     }
 
-    private List<Overview.ClassFigures> classes(SpaceClient space, Answer.Figures figures) throws Exception {
-        List<Integer> numbers =
-                figures.types().stream().map(Answer.TypeFigures::type).toList();
+    private List<Overview.ClassFigures> classes(SpaceClient space, Answer.Figures figures, List<Integer> numbers)
+            throws Exception {
         Map<Integer, EntryType> types = get(space.onlooker().typesOf(numbers));
         var versions = new Versions(types.values());
         return figures.types().stream()
@@ -239,6 +242,7 @@ public final class SpaceSight implements AutoCloseable {
                 rates.written(),
                 rates.taken(),
                 rates.read(),
+                pace.untilMillis(),
                 figures.heapUsed(),
                 figures.heapMost(),
                 figures.diskFree(),
