@@ -24,6 +24,8 @@ export interface Figures {
   clients: number;
   waits: number;
   hopeless: number;
+  /** How many may wait in vain: nothing proves that they don't. */
+  doubtful: number;
   transactions: number;
   locks: number;
 }

@@ -62,7 +62,18 @@
         {:else}
           <div class="alert">
             <i class="dot"></i>
-            <p><b>All is well.</b> <span class="dim">Nobody waits in vain, and there is room.</span></p>
+            {#if figures.doubtful === 0}
+              <p><b>All is well.</b> <span class="dim">Nobody waits in vain, and there is room.</span></p>
+            {:else}
+              <p class="grow">
+                <b>No alerts.</b>
+                <span class="dim">
+                  There is room; {count(figures.doubtful)}
+                  {figures.doubtful === 1 ? 'wait' : 'waits'} may yet turn out to be in vain.
+                </span>
+              </p>
+              <a class="link" href={address(space, 'waits')}>See who waits</a>
+            {/if}
           </div>
         {/each}
       </section>{/if}

@@ -232,6 +232,21 @@ class BrowserTest {
     }
 
     @Test
+    void overview_ofMoreWaitsThanAreLookedAt_doesNotSayThatNobodyWaitsInVain() throws Exception {
+        try (SpaceServer busy = SpaceServer.start(
+                        new SpaceServerConfig("busy", "127.0.0.1", 0, UUID.randomUUID(), Limits.standard()));
+                SpaceClient client = SpaceClient.connect(busy.address());
+                var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(busy))) {
+            browser.get(viewer.uri() + "/#/busy");
+            await(".alert", "Nobody waits in vain");
+            for (int i = 0; i < 2_100; i++) {
+                client.take(new Invoice(), Long.MAX_VALUE);
+            }
+            await(".alert", "waits may yet turn out to be in vain");
+        }
+    }
+
+    @Test
     void overview_showsWhatProgramsShare() {
         try (HostedGrid grid = HostedGrid.around(new RemoteSpace(space.address()), (code, program) -> {})) {
             grid.atomicLong("<i>hits</i>").incrementAndGet();

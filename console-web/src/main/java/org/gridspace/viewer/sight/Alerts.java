@@ -46,16 +46,22 @@ final class Alerts {
         clients.forEach(client -> addListeners(client, figures.nowMillis(), alerts));
         transactions.stream().filter(each -> !each.holder().connected()).forEach(each -> alerts.add(orphan(each)));
         waits.stream()
-                .filter(line -> line.level().equals(Verdict.BAD) && line.sinceMillis() >= LONG_WAIT_MILLIS)
+                .filter(line -> line.level().equals(Verdict.BAD))
+                .filter(line -> line.sinceMillis() < 0 || line.sinceMillis() >= LONG_WAIT_MILLIS)
                 .limit(MOST_WAITS)
                 .forEach(line -> alerts.add(new Overview.Alert(
                         Verdict.WARN,
                         line.says(),
-                        line.who() + " has waited " + Amounts.time(line.sinceMillis()) + " for one"
+                        line.who() + waited(line) + " for one"
                                 + (line.leftMillis() < 0 ? ", and has no timeout." : "."),
                         "waits/" + line.number())));
         alerts.sort(Comparator.comparingInt(alert -> Verdict.rank(alert.level())));
         return alerts;
+    }
+
+    /** Of a request that is older than the host that leads the age isn't known. */
+    private static String waited(WaitLine line) {
+        return line.sinceMillis() < 0 ? " waits" : " has waited " + Amounts.time(line.sinceMillis());
     }
 
     private static void addListeners(Answer.Client client, long now, List<Overview.Alert> alerts) {

@@ -63,6 +63,7 @@ public record Overview(
      * @param clients open sessions
      * @param waits requests that wait
      * @param hopeless how many of those can't be served as things are
+     * @param doubtful how many may wait in vain: the hopeless ones, and those that weren't looked at, or only in part
      * @param transactions those that haven't ended
      * @param locks those that somebody holds or waits for
      */
@@ -80,6 +81,7 @@ public record Overview(
             int clients,
             int waits,
             int hopeless,
+            int doubtful,
             int transactions,
             int locks) {}
 

@@ -147,7 +147,7 @@ public final class SpaceSight implements AutoCloseable {
                         now,
                         0,
                         alerts,
-                        new Overview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+                        new Overview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
                         List.of(),
                         List.of(),
                         hosts,
@@ -181,7 +181,7 @@ public final class SpaceSight implements AutoCloseable {
                     ? List.of()
                     : new TransactionSight(space, names, figures.nowMillis()).notable();
         }
-        if (round++ % 2 == 0) {
+        if (round++ % 2 == 0 || waits.doubtful() == 0) { // that nobody waits in vain is never said from memory
             waits.refresh(space, figures);
         }
         List<Integer> numbers =
@@ -250,6 +250,7 @@ public final class SpaceSight implements AutoCloseable {
                 figures.clients(),
                 figures.waits(),
                 hopeless,
+                Math.min(waits.doubtful(), figures.waits()),
                 figures.transactions(),
                 figures.locks());
     }

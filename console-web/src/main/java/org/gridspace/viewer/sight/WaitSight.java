@@ -20,7 +20,7 @@ import org.gridspace.viewer.words.Verdict;
  * ask again and again.
  */
 final class WaitSight {
-    private static final int MOST_LOOKED_AT = 2_048;
+    static final int MOST_LOOKED_AT = 2_048;
     private static final int MOST_EXPLAINED = 8;
     private static final int MOST_KNOWN = 2 * MOST_LOOKED_AT;
     private static final long FRESH_MILLIS = 10_000;
@@ -31,8 +31,23 @@ final class WaitSight {
     private final Map<String, Known> verdicts = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<Void>> asked = new ConcurrentHashMap<>(); // a busy space takes its time
     private volatile List<WaitLine> lines = List.of();
+    private volatile int doubtful;
 
-    private record Known(Verdict verdict, long atMillis) {}
+    /** A verdict, and whether it proves that the request doesn't wait in vain. */
+    private record Known(Verdict verdict, boolean clears, long atMillis) {
+        static Known of(Verdict verdict, Answer.Explanation found, long atMillis) {
+            boolean isComplete = found.fits() > 0
+                    || found.proof().whole() && found.asked().wanted().size() == 1;
+            return new Known(verdict, isComplete && !verdict.level().equals(Verdict.BAD), atMillis);
+        }
+    }
+
+    /** Who waits, and whether that is everybody. */
+    private record Listing(List<Group> groups, boolean isWhole) {
+        int count() {
+            return groups.stream().mapToInt(group -> group.count).sum();
+        }
+    }
 
     /** Requests of one program for the same. */
     private static final class Group {
@@ -76,7 +91,8 @@ final class WaitSight {
 
     void refresh(SpaceClient space, Answer.Figures figures) throws Exception {
         long now = figures.nowMillis();
-        List<Group> groups = figures.waits() == 0 ? List.of() : groups(space);
+        Listing listing = figures.waits() == 0 ? new Listing(List.of(), true) : listing(space);
+        List<Group> groups = listing.groups;
         groups.stream()
                 .filter(group -> isDue(group, now))
                 .sorted(Comparator.comparingLong(this::lookedAt))
@@ -92,6 +108,22 @@ final class WaitSight {
         seen.sort(Comparator.comparingInt((WaitLine line) -> Verdict.rank(line.level()))
                 .thenComparing(Comparator.comparingLong(WaitLine::sinceMillis).reversed()));
         lines = List.copyOf(seen);
+        int unlisted = listing.isWhole ? 0 : Math.max(1, figures.waits() - listing.count());
+        doubtful = unlisted
+                + groups.stream()
+                        .filter(this::isDoubtful)
+                        .mapToInt(group -> group.count)
+                        .sum();
+    }
+
+    /** Of how many requests it wasn't proved at the last look that they don't wait in vain. */
+    int doubtful() {
+        return doubtful;
+    }
+
+    private boolean isDoubtful(Group group) {
+        Known known = verdicts.get(group.key());
+        return known == null || !known.clears;
     }
 
     private boolean isDue(Group group, long now) {
@@ -110,7 +142,7 @@ final class WaitSight {
                 .look(new Question.Explain(group.first.number()), Answer.class)
                 .thenCompose(answer -> answer instanceof Answer.Explanation explanation
                         ? sight.verdict(space, explanation, "")
-                                .thenAccept(verdict -> verdicts.put(group.key(), new Known(verdict, now)))
+                                .thenAccept(verdict -> verdicts.put(group.key(), Known.of(verdict, explanation, now)))
                         : CompletableFuture.completedFuture(null));
         asked.put(group.key(), explained);
         explained.whenComplete((nothing, problem) -> asked.remove(group.key()));
@@ -123,7 +155,7 @@ final class WaitSight {
                         && (line.sinceMillis() < 0 || line.sinceMillis() >= WaitLine.NEW_MILLIS));
     }
 
-    private List<Group> groups(SpaceClient space) throws Exception {
+    private Listing listing(SpaceClient space) throws Exception {
         Map<String, Group> groups = new LinkedHashMap<>();
         long after = 0;
         boolean end = false;
@@ -143,7 +175,7 @@ final class WaitSight {
             }
             end = page.end();
         }
-        return List.copyOf(groups.values());
+        return new Listing(List.copyOf(groups.values()), end);
     }
 
     private static String wanted(Answer.Wait wait, Map<Integer, EntryType> types) {

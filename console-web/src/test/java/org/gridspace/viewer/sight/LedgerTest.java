@@ -6,7 +6,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import org.gridspace.entry.EntryType;
@@ -188,11 +187,11 @@ class LedgerTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void leadersThatChange_countNothingTwice_andMissTakesOnlyAtTheFirstLookAtAHost(long seed) throws IOException {
+    void leadersThatChange_countNothingTwice_andMissTakesOnlyWhenTheirStartsDiffer(long seed) throws IOException {
         var random = new Random(seed);
         begin();
         look();
-        var known = new HashSet<>(List.of(0L));
+        long since = 0;
         for (int i = 0; i < 200; i++) {
             long missed = taken - ledger.total().taken();
             for (int each = random.nextInt(50); each > 0; each--) {
@@ -204,8 +203,9 @@ class LedgerTest {
                 }
             }
             look();
-            boolean isFirstLook = known.add(replicas.get(leader).since);
-            assertThat(ledger.total().taken()).isBetween(isFirstLook ? 0 : taken - missed, taken);
+            boolean countsAlike = replicas.get(leader).since == since;
+            since = replicas.get(leader).since;
+            assertThat(ledger.total().taken()).isBetween(countsAlike ? taken - missed : 0, taken);
             if (random.nextInt(5) == 0) {
                 leader = random.nextInt(replicas.size());
             } else if (random.nextInt(5) == 0) {

@@ -88,7 +88,11 @@ public final class StatsCommand extends GridCommand {
                 + Amounts.bytes(figures.bytes()) + "; " + Amounts.count(figures.clients(), "client", "clients") + ", "
                 + Amounts.count(figures.waits(), "request that waits", "requests that wait"));
         if (overview.alerts().isEmpty()) {
-            out.println("All is well.");
+            out.println(
+                    figures.doubtful() == 0
+                            ? "All is well."
+                            : "No alerts; " + Amounts.count(figures.doubtful(), "wait", "waits")
+                                    + " may yet turn out to be in vain.");
         }
         overview.alerts().forEach(alert -> out.println(alert.says() + " " + alert.more()));
         out.println();
