@@ -87,6 +87,11 @@ class SharedObjectsTest {
         assertThat(asTasks("Flags", () -> Grid.local(1))).isEqualTo(asThreads("Flags"));
     }
 
+    @Test
+    void objects_thatTasksWereGivenAndHaveReturned_goWhenTheProgramForgetsThem() throws ReflectiveOperationException {
+        assertThat(asTasks("Parcels", () -> Grid.local(1))).isEqualTo("1 80 3240");
+    }
+
     /** Not woven here. */
     static class Scene extends SharedObject {
         private final List<String> things = new ArrayList<>();

@@ -40,6 +40,7 @@ public final class ClientMain {
             Map.entry("asyncWorker", new AsyncWorker()),
             Map.entry("gap", new Gap()),
             Map.entry("count", new Counting()),
+            Map.entry("replace", new Replacing()),
             Map.entry("takers", new Takers()),
             Map.entry("registrations", new Registrations()),
             Map.entry("fill-jobs", new FillJobs()),

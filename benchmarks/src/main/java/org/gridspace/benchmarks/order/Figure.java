@@ -42,6 +42,10 @@ public enum Figure {
     TIMES("times", true),
     /** Where a counter stands. */
     NUMBER("counted", true),
+    /** Shared objects that are made a second. */
+    OBJECTS("objects/s", true),
+    /** The most that the server's heap has grown by, in MB. */
+    GROWTH("heap MB", false),
     /** Heap of the server for each entry, in bytes. */
     HEAP("B/entry", false);
 

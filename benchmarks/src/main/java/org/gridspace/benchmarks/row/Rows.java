@@ -25,6 +25,7 @@ public final class Rows {
                 new HandOffRow(),
                 new TransactionRow(),
                 new CounterRow(),
+                new GarbageRow(),
                 new TaskRow(),
                 new HeapRow(),
                 new CompositeRow(),

@@ -61,8 +61,8 @@ class BenchRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"replicated", "durable-latency", "idle", "restart", "failover"})
-    void run_ofKeptSpaces_measuresAllAndLeavesNoProcess(String row) throws Exception {
+    @ValueSource(strings = {"replicated", "durable-latency", "idle", "restart", "failover", "garbage"})
+    void run_ofRowsWithServersOfTheirOwn_measuresAllAndLeavesNoProcess(String row) throws Exception {
         String table = run(row, Set.of(), ONCE);
         assertThat(table).contains(" met").doesNotContain("not available").doesNotContain("not measured");
         assertThat(ProcessHandle.current().descendants()).isEmpty();

@@ -7,8 +7,11 @@ package org.gridspace.child.protocol;
 public final class CrashReport extends BadFrame {
     private static final long serialVersionUID = 1L;
 
-    /** "#", line feed, "# ", read as a length. */
-    static final int FIRST_WORDS = 0x230a2320;
+    /** Whether a report begins with the bytes of that length: with a line "#", or with "[thread", where a second one fails at the same time and cuts in. */
+    static boolean begins(int length) {
+        int first = length >>> 16;
+        return first == ('#' << 8 | '\n') || first == ('[' << 8 | 't');
+    }
 
     CrashReport() {
         super("its Java crashed");

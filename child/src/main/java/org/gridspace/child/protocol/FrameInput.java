@@ -28,7 +28,7 @@ public final class FrameInput {
             return null;
         }
         int length = first << 24 | more() << 16 | more() << 8 | more();
-        if (length == CrashReport.FIRST_WORDS && length > maxLength) {
+        if (CrashReport.begins(length) && length > maxLength) {
             throw new CrashReport();
         }
         if (length < 1 || length > maxLength) {

@@ -59,6 +59,9 @@ class FrameTest {
     @CsvSource({
         "127 255 255 255 5, a frame of 2147483647 bytes where 100 are allowed",
         "255 255 255 255 5, a frame of 4294967295 bytes",
+        "35 10 35 32 84, its Java crashed",
+        "35 10 91 116 104, its Java crashed",
+        "91 116 104 114 101, its Java crashed",
         "0 0 0 0 5, a frame of 0 bytes",
         "0 0 0 101 5, a frame of 101 bytes",
         "0 0 0 1 99, a frame of unknown type 99",

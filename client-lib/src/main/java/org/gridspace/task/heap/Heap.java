@@ -25,9 +25,6 @@ final class Heap {
     /** How often a step is put together anew as arrays had gone that it refers to. */
     private static final int MOST_TRIES = 4;
 
-    /** How often garbage is collected for a step that has no room: what processes let go of for one collection may be left for the next. */
-    private static final int MOST_COLLECTIONS = 2;
-
     private final HeapId id;
     private final HeapPort port;
     private final long leaseMillis;
@@ -46,7 +43,7 @@ final class Heap {
     private final Returner returner = new Returner();
     private final NewMonitors newMonitors = new NewMonitors(this);
     private final Holdings holdings = new Holdings(this, known);
-    private final long holder = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+
     private final long process = ThreadLocalRandom.current().nextLong();
     private volatile long epoch;
     private volatile int arrivals;
@@ -472,36 +469,15 @@ final class Heap {
         waitFor(new HeapStep.Nothing(), 0);
     }
 
-    /** Does a step, for which garbage makes room if need be; once the space has the heap no more, it's over here, too. */
+    /** Does a step; once the space has the heap no more, it's over here, too. */
     HeapNews perform(HeapStep step) {
-        for (int collections = 0; ; collections++) {
-            try {
-                HeapNews news = port.step(step.of(holder));
-                if (news.round() != null) {
-                    holdings.heard(news.round());
-                }
-                return news;
-            } catch (HeapFailure e) {
-                if (e.reason() == HeapFailure.Reason.ENDED) {
-                    keeper.end();
-                }
-                boolean needsRoom =
-                        e.reason() == HeapFailure.Reason.FULL && !step.changes().isEmpty();
-                if (!needsRoom || collections == MOST_COLLECTIONS || !holdings.makeRoom()) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    /** Gives monitors back that nobody is in, with what threads have changed meanwhile outside of monitors. */
-    @SuppressWarnings("checkstyle:IllegalCatch")
-    void returnMonitors(List<HeapStep.Monitor> monitors) {
         try {
-            release(monitors);
-            monitors.forEach(monitor -> keeper.givenBack(monitor.node()));
-        } catch (RuntimeException e) { // who has written that is told when giving it up
-            giveBack(monitors);
+            return holdings.perform(step);
+        } catch (HeapFailure e) {
+            if (e.reason() == HeapFailure.Reason.ENDED) {
+                keeper.end();
+            }
+            throw e;
         }
     }
 
@@ -582,8 +558,6 @@ final class Heap {
             SharedHeap.reading(before);
         }
     }
-
-    // ---- its end
 
     /**
      * Makes all that this process has of it the process's own.

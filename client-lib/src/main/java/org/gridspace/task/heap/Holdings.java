@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.gridspace.vocabulary.heap.HeapCustody;
@@ -23,6 +24,10 @@ final class Holdings {
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    /** How often garbage is collected for a step that has no room: what processes let go of for one collection may be left for the next. */
+    private static final int MOST_COLLECTIONS = 2;
+
+    private final long holder = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     private final Heap heap;
     private final Known known; // guarded by the heap's lock
 
@@ -37,8 +42,26 @@ final class Holdings {
         this.known = known;
     }
 
-    /** The space has said so in an answer. */
-    void heard(HeapRound round) {
+    /** Does a step as the holder that this process is; garbage makes room for it if need be. */
+    HeapNews perform(HeapStep step) {
+        for (int collections = 0; ; collections++) {
+            try {
+                HeapNews news = heap.port().step(step.of(holder));
+                if (news.round() != null) {
+                    heard(news.round());
+                }
+                return news;
+            } catch (HeapFailure e) {
+                boolean needsRoom =
+                        e.reason() == HeapFailure.Reason.FULL && !step.changes().isEmpty();
+                if (!needsRoom || collections == MOST_COLLECTIONS || !makeRoom()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void heard(HeapRound round) {
         if (round.asked() > answered) {
             asking = round;
         }

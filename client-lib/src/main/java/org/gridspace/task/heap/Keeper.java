@@ -178,11 +178,22 @@ final class Keeper implements Runnable {
     private void answer() {
         try {
             for (Iterator<Monitor> monitors = kept.values().iterator(); monitors.hasNext(); ) {
-                heap.returnMonitors(giveUp(monitors));
+                returnMonitors(giveUp(monitors));
             }
             heap.fetching().refreshArrays();
         } finally {
             heap.holdings().answer();
+        }
+    }
+
+    /** Gives monitors back that nobody is in, with what threads have changed meanwhile outside of monitors. */
+    @SuppressWarnings("checkstyle:IllegalCatch")
+    void returnMonitors(List<HeapStep.Monitor> monitors) {
+        try {
+            heap.release(monitors);
+            monitors.forEach(monitor -> givenBack(monitor.node()));
+        } catch (RuntimeException e) { // who has written that is told when giving it up
+            heap.giveBack(monitors);
         }
     }
 

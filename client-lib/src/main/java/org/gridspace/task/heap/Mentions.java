@@ -20,6 +20,13 @@ public final class Mentions {
     private final Set<ObjectNode> nodes = new LinkedHashSet<>();
     private boolean isReading;
 
+    /** Makes an object of bytes. */
+    @FunctionalInterface
+    public interface Reading<E extends Exception> {
+        @Nullable
+        Object run() throws E;
+    }
+
     /** None so far. */
     public Mentions() {}
 
@@ -40,7 +47,7 @@ public final class Mentions {
      *
      * @throws E what reading throws
      */
-    public static <T extends @Nullable Object, E extends Exception> T ofResult(Serialization<T, E> reading) throws E {
+    public static <E extends Exception> @Nullable Object ofResult(Reading<E> reading) throws E {
         var mentions = new Mentions();
         try {
             return mentions.reading(reading);
@@ -64,24 +71,30 @@ public final class Mentions {
      * @throws E what the serialization throws
      */
     public <T extends @Nullable Object, E extends Exception> T writing(Serialization<T, E> writing) throws E {
-        isReading = false;
-        return during(writing);
-    }
-
-    /** The same of bytes that are read. */
-    <T extends @Nullable Object, E extends Exception> T reading(Serialization<T, E> reading) throws E {
-        isReading = true;
-        return during(reading);
-    }
-
-    private <T extends @Nullable Object, E extends Exception> T during(Serialization<T, E> serialization) throws E {
-        Mentions before = CURRENT.get();
-        CURRENT.set(this);
+        Mentions before = begin(false);
         try {
-            return serialization.run();
+            return writing.run();
         } finally {
             CURRENT.set(before);
         }
+    }
+
+    /** The same of bytes that are read. */
+    <E extends Exception> @Nullable Object reading(Reading<E> reading) throws E {
+        Mentions before = begin(true);
+        try {
+            return reading.run();
+        } finally {
+            CURRENT.set(before);
+        }
+    }
+
+    /** Makes these the calling thread's, and answers those that were. */
+    private @Nullable Mentions begin(boolean reads) {
+        Mentions before = CURRENT.get();
+        CURRENT.set(this);
+        isReading = reads;
+        return before;
     }
 
     /** The calling thread makes bytes of a reference. */

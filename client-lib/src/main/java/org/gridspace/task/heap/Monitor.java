@@ -336,7 +336,7 @@ final class Monitor {
             node.heap.returner().add(this);
         }
         if (given != 0 && node != null) {
-            node.heap.returnMonitors(List.of(new HeapStep.Monitor(node.number, given)));
+            node.heap.keeper().returnMonitors(List.of(new HeapStep.Monitor(node.number, given)));
         }
     }
 

@@ -6,7 +6,7 @@ import org.gridspace.insight.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what happens in a space from look to look, whoever leads it. Each host counts since it has its state; hosts that have it since the same moment have counted the same, except for reads, which only
+ * Counts what happens in a space from look to look, whoever leads it. From level 3 on all hosts count since the same moment, below it each since it has its state; those that count since the same moment have counted the same, except for reads, which only
  * the leader knows. Of a host that began at another moment what was written is known by the numbers of entries. What was taken is never guessed from the entries that have gone, as they may have
  * expired: it counts from the first look at such a host, or from its beginning if that came after the look before. Confined to one thread at a time.
  */

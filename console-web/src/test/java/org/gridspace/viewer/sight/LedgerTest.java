@@ -187,9 +187,20 @@ class LedgerTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void leadersThatChange_countNothingTwice_andMissTakesOnlyWhenTheirStartsDiffer(long seed) throws IOException {
+    void leadersThatChange_countEverythingOnce(long seed) throws IOException {
+        changeLeaders(seed, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void leadersThatChange_belowLevel3_missTakesOnlyWhenTheirStartsDiffer(long seed) throws IOException {
+        changeLeaders(seed, 2);
+    }
+
+    private void changeLeaders(long seed, int level) throws IOException {
         var random = new Random(seed);
         begin();
+        apply(new ServiceCommand.RaiseLevel(level));
         look();
         long since = 0;
         for (int i = 0; i < 200; i++) {
@@ -213,6 +224,7 @@ class LedgerTest {
                 replace(other);
             }
             assertThat(ledger.total().written()).isEqualTo(written);
+            assertThat(ledger.total().taken()).isBetween(level < 3 ? 0 : taken, taken);
             assertThat(ledger.total().read()).isLessThanOrEqualTo(read);
         }
         assertThat(ledger.total().read()).isPositive();

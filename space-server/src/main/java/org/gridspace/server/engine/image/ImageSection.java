@@ -26,6 +26,7 @@ interface ImageSection {
         static final int LOCKS = 13;
         static final int REPEATED = 14;
         static final int HEAPS = 15;
+        static final int TALLIES = 16;
 
         private Kinds() {}
     }

@@ -49,7 +49,8 @@ final class Restoration {
             Map.entry(ImageSection.Kinds.ENTRIES, EntrySection::read),
             Map.entry(ImageSection.Kinds.LOCKS, LockSection::read),
             Map.entry(ImageSection.Kinds.REPEATED, WaitSection::readRepeated),
-            Map.entry(ImageSection.Kinds.HEAPS, HeapItems::read));
+            Map.entry(ImageSection.Kinds.HEAPS, HeapItems::read),
+            Map.entry(ImageSection.Kinds.TALLIES, TallySection::read));
 
     Restoration(SpaceState state) {
         this.state = state;

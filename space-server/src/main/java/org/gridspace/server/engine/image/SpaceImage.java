@@ -50,7 +50,8 @@ public final class SpaceImage {
                         new EntrySection(state),
                         new LockSection(state),
                         waits::writeRepeated,
-                        new HeapSection(state)));
+                        new HeapSection(state),
+                        new TallySection(state)));
     }
 
     /** Writes the state in the version that is the space's level; the stream is neither flushed nor closed. */

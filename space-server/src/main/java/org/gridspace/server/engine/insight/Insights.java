@@ -118,7 +118,7 @@ public final class Insights {
         }
         return new Answer.Figures(
                 notes.nowMillis(),
-                notes.sinceMillis(),
+                state.turn().level() >= Tally.KEPT_SINCE ? state.turn().talliedSinceMillis() : notes.sinceMillis(),
                 contents.lastId(),
                 room.heapUsed(),
                 room.heapMost(),

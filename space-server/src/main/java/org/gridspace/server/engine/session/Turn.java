@@ -10,6 +10,7 @@ import org.gridspace.server.engine.command.Outcome;
 public final class Turn {
     private long nowMillis;
     private int level = Level.FIRST;
+    private long talliedSinceMillis;
     private Completions completions = (request, outcome) -> {};
 
     public void begin(long moment, Completions receiver) {
@@ -24,6 +25,15 @@ public final class Turn {
     /** The space's level: where outcomes differ between levels, it decides. */
     public int level() {
         return level;
+    }
+
+    /** Since when all replicas count the same writes and takes, if they do. */
+    public long talliedSinceMillis() {
+        return talliedSinceMillis;
+    }
+
+    public void talliedSinceMillis(long millis) {
+        talliedSinceMillis = millis;
     }
 
     /** The space has this level from here on. */

@@ -1,6 +1,8 @@
 package org.gridspace.server.engine.work;
 
 import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.server.engine.entries.Tally;
+import org.gridspace.server.engine.entries.TypeTree;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Sessions;
 import org.gridspace.server.engine.session.Transaction;
@@ -25,6 +27,7 @@ public final class Terms {
     private final Endings endings;
     private final HeldTakes takes;
     private final Turn turn;
+    private final TypeTree types;
 
     public Terms(SpaceState state) {
         sessions = state.sessions();
@@ -36,6 +39,7 @@ public final class Terms {
         endings = state.endings();
         takes = state.takes();
         turn = state.turn();
+        types = state.types();
         enlistments = state.transactionWork().enlistments();
     }
 
@@ -69,6 +73,10 @@ public final class Terms {
 
     /** The space has another level: sessions without a client are as if they had been detached at it. */
     public void rise(int level) {
+        if (turn.level() < Tally.KEPT_SINCE && level >= Tally.KEPT_SINCE) {
+            types.nodes().forEach(type -> type.tally().resume(0, 0)); // each replica has counted since another moment
+            turn.talliedSinceMillis(turn.nowMillis());
+        }
         turn.level(Math.max(turn.level(), level));
         for (Session session : sessions.all()) {
             if (!session.isAttached()) {

@@ -1,0 +1,44 @@
+package org.gridspace.benchmarks.client;
+
+import java.util.function.LongUnaryOperator;
+import org.gridspace.task.SharedObject;
+import org.jspecify.annotations.Nullable;
+
+/** A doubly linked list of shared nodes, each with a number. {@link SharedRoot} loads it woven. */
+public final class Chain extends SharedObject implements LongUnaryOperator {
+    private static final long serialVersionUID = 1L;
+
+    private @Nullable Link first;
+
+    private static final class Link extends SharedObject {
+        private static final long serialVersionUID = 1L;
+
+        private long number;
+        private @Nullable Link next;
+
+        @SuppressWarnings("UnusedVariable") // makes circles
+        private @Nullable Link before;
+    }
+
+    /** Puts so many new nodes in the place of those that there are, each with one more than the one before it had; answers the sum of their numbers. */
+    @Override
+    public synchronized long applyAsLong(long links) {
+        Link old = first;
+        Link last = null;
+        long sum = 0;
+        for (long i = 0; i < links; i++) {
+            var link = new Link();
+            link.number = (old == null ? 0 : old.number) + 1;
+            link.before = last;
+            if (last == null) {
+                first = link;
+            } else {
+                last.next = link;
+            }
+            last = link;
+            old = old == null ? null : old.next;
+            sum += link.number;
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,85 @@
+package org.gridspace.benchmarks.row;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.benchmarks.order.Figure;
+import org.gridspace.benchmarks.order.Order;
+import org.gridspace.benchmarks.peer.ClientProcess;
+import org.gridspace.benchmarks.peer.PeerName;
+import org.gridspace.benchmarks.peer.Seat;
+import org.gridspace.benchmarks.peer.Unavailable;
+import org.gridspace.benchmarks.report.Metric;
+import org.gridspace.benchmarks.report.Target;
+
+/** A shared list whose nodes are replaced again and again: what the server's heap grows by, and how long another client has to wait meanwhile. */
+final class GarbageRow implements Row {
+    private static final double MOST_MB = 100;
+    private static final double MOST_MILLIS = 50;
+    private static final int PARTS = 10;
+    private static final double MB = 1 << 20;
+
+    @Override
+    public String name() {
+        return "garbage";
+    }
+
+    @Override
+    public String title() {
+        return "a shared list of 10,000 nodes, all replaced 10,000 times";
+    }
+
+    @Override
+    public void run(Arena arena) throws InterruptedException {
+        long links = links(arena.scale());
+        String work = work(arena.scale());
+        arena.once(
+                work,
+                Arena.bouts(
+                        arena.prepare(work, List.of(PeerName.GRIDSPACE), arena::seat), seat -> replace(seat, links)));
+    }
+
+    /** In parts, between which the server's JVM collects, so that its heap can be told; the other client works during all but the first. */
+    private static Map<Figure, Double> replace(Seat seat, long links)
+            throws Unavailable, InterruptedException, IOException {
+        ClientProcess replacing = seat.client();
+        ClientProcess other = seat.client();
+        other.run(Order.of("gap").with("millis", 100));
+        long before = seat.heapUsed();
+        long times = Math.max(1, links / PARTS);
+        long nanos = 0;
+        long growth = 0;
+        double gap = 0;
+        for (int part = 1; part <= PARTS; part++) {
+            other.begin(Order.of("gap").with("millis", TimeUnit.NANOSECONDS.toMillis(nanos / Math.max(1, part - 1))));
+            long start = System.nanoTime();
+            double sum = replacing
+                    .run(Order.of("replace").with("links", links).with("times", times))
+                    .getOrDefault(Figure.NUMBER, 0.0);
+            nanos += System.nanoTime() - start;
+            gap = Math.max(gap, other.end().getOrDefault(Figure.GAP, 0.0));
+            if (sum != part * times * links) {
+                throw new Unavailable("has the sum " + sum + " instead of " + part * times * links);
+            }
+            growth = Math.max(growth, seat.heapUsed() - before);
+        }
+        double made = PARTS * times * links * (double) TimeUnit.SECONDS.toNanos(1) / nanos;
+        return Map.of(Figure.OBJECTS, made, Figure.GROWTH, growth / MB, Figure.GAP, gap);
+    }
+
+    @Override
+    public List<Target> targets(Scale scale) {
+        return List.of(
+                Target.atMost(new Metric(work(scale), Figure.GROWTH), MOST_MB),
+                Target.atMost(new Metric(work(scale), Figure.GAP), MOST_MILLIS));
+    }
+
+    private static long links(Scale scale) {
+        return scale.tasks() / 2;
+    }
+
+    private static String work(Scale scale) {
+        return Groups.text(links(scale)) + " shared nodes, replaced as often";
+    }
+}
