@@ -27,6 +27,7 @@ public final class SharedValues {
     /** One of the program's: those beside it are, too. */
     private volatile @Nullable Class<?> program;
 
+    private final Set<Class<?>> shared = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> said = ConcurrentHashMap.newKeySet();
     private TaskClasses classes = TaskClasses.NONE; // guarded by this
 
@@ -74,6 +75,13 @@ public final class SharedValues {
 
     /** As {@link org.gridspace.task.heap.HeapPort#shares}. */
     public void shares(Class<?> type) {
+        if (!shared.contains(type)) {
+            noteShared(type);
+            shared.add(type);
+        }
+    }
+
+    private void noteShared(Class<?> type) {
         Class<?> element = type;
         while (element.isArray()) {
             element = element.getComponentType();

@@ -6,7 +6,7 @@ package org.gridspace.task.heap;
  */
 final class OwnGarbage {
     /** How many times as long as the last one took the program goes on before the next, unless somebody waits for room. */
-    private static final int PAUSE = 20;
+    private static final int PAUSE = 10;
 
     private static long endNanos = System.nanoTime(); // guarded by the class, as the next
     private static long tookNanos;

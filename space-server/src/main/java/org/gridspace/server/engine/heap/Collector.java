@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides when the garbage of one heap is collected, and hears what its holders have. {@code docs/design/garbage.md} has the reasons. Confined to the engine's thread. */
 public final class Collector {
     /** By how much a heap grows at least between two collections. */
-    public static final long LEAST_GROWTH = 32L << 20;
+    public static final long LEAST_GROWTH = 16L << 20;
 
     /** How long holders are waited for. */
     public static final long ANSWER_MILLIS = 2_000;
