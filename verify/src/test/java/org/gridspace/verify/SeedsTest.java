@@ -95,6 +95,13 @@ class SeedsTest {
     }
 
     @Test
+    void sameSeedWithHolders_hasTheSameHistory_upToTheLastCollection() {
+        String first = HistoryText.of(STANDARD.run(21).history());
+        assertThat(HistoryText.of(STANDARD.run(21).history())).isEqualTo(first);
+        assertThat(first).contains(": link [", ": answer [", ": unpin [", ": count [", ", gone [");
+    }
+
+    @Test
     void failure_isShownWithAsFewStepsAsItTakes() {
         var forgetful = new Verification(Settings.STANDARD, new Conduct() {
             @Override

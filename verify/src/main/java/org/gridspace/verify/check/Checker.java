@@ -38,6 +38,7 @@ public final class Checker {
         violations.addAll(new LockRules(history).violations());
         violations.addAll(new ConditionRules(history).violations());
         violations.addAll(new ScopeRules(history).violations());
+        violations.addAll(new GarbageRules(history).violations());
         var heap = new SharedHeap(history);
         if (!heap.steps.isEmpty()) {
             violations.addAll(new HeapRules(history, heap).violations());

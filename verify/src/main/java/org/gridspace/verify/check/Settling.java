@@ -32,7 +32,8 @@ final class Settling {
         this.history = history;
         for (Operation operation : history.operations()) {
             boolean isWaitedFor = !(operation.action() instanceof Action.Begin)
-                    && !(operation.action() instanceof Action.Share); // which may be asked again in the next session
+                    && !(operation.action() instanceof Action.Share) // which may be asked again in the next session
+                    && !(operation.action() instanceof Action.Keep); // as this
             if (isWaitedFor && operation.result().isAnswer() && !isRevocable(operation)) {
                 long asked = operation.invoked().order();
                 lastAnswered.merge(span(operation.session(), asked), asked, Math::max);

@@ -26,6 +26,8 @@ public record Violation(Kind kind, String explanation, List<Integer> operations)
         SCOPE("scope"),
         /** What a process sees of shared objects is as they were after one change. */
         HEAP("shared objects"),
+        /** Of shared objects, what nothing reaches goes, and nothing else. */
+        GARBAGE("garbage"),
         /** The product fails by itself. */
         FAILURE("failure");
 

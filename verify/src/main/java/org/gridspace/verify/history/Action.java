@@ -228,6 +228,29 @@ public sealed interface Action extends Serializable {
         }
     }
 
+    /**
+     * A holder's step in the heap whose garbage is collected.
+     *
+     * @param deed what it does
+     * @param nodes with which nodes, beside those that it makes
+     * @param made the nodes that it makes
+     * @param has the objects that its process has from the question to the answer
+     */
+    record Keep(Deed deed, List<Long> nodes, List<Long> made, List<Long> has) implements Action {
+        /** Copies the lists. */
+        public Keep {
+            nodes = List.copyOf(nodes);
+            made = List.copyOf(made);
+            has = List.copyOf(has);
+        }
+
+        @Override
+        public String toString() {
+            return deed + (nodes.isEmpty() ? "" : " " + nodes) + (made.isEmpty() ? "" : ", make " + made) + ", has "
+                    + has;
+        }
+    }
+
     private static String among(List<Integer> keys) {
         return keys.stream().map(key -> "k" + key).collect(Collectors.joining(",", "(", ")"));
     }

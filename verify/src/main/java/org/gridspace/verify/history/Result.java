@@ -89,6 +89,25 @@ public sealed interface Result extends Serializable {
         }
     }
 
+    /**
+     * A holder's step is done.
+     *
+     * @param found the nodes that it looked at and that are there, each with those that it refers to
+     * @param gone the others that it looked at
+     */
+    record Kept(Map<Long, List<Long>> found, List<Long> gone) implements Result {
+        /** Copies the collections, in order. */
+        public Kept {
+            found = Collections.unmodifiableMap(new TreeMap<>(found));
+            gone = List.copyOf(gone);
+        }
+
+        @Override
+        public String toString() {
+            return (found.isEmpty() ? "ok" : found.toString()) + (gone.isEmpty() ? "" : ", gone " + gone);
+        }
+    }
+
     /** It was refused or never sent: it certainly has no effect. */
     record NotDone(String reason) implements Result {
         @Override

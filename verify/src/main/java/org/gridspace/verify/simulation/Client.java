@@ -15,6 +15,7 @@ final class Client {
     private final SimulatedMachine machine;
     private final int number;
     private final int lanes;
+    private final boolean holds;
     private final RemoteSpace space;
     private final Copies copies = new Copies();
     private @Nullable SpaceClient client;
@@ -27,6 +28,7 @@ final class Client {
         this.setting = setting;
         this.number = number;
         this.lanes = lanes;
+        this.holds = setting.holders().haveWork();
         this.machine = setting.newMachine();
         this.space = setting.spaceFor(machine);
     }
@@ -68,6 +70,9 @@ final class Client {
         client = connected();
         for (int i = 0; i < lanes; i++) {
             machine.thread(new Lane(this, setting), "lane").start();
+        }
+        if (holds) {
+            machine.thread(new HolderLane(this, setting), "holder").start();
         }
     }
 
@@ -134,6 +139,11 @@ final class Client {
         return client != null && client.version() >= 2;
     }
 
+    /** Whether the space collects their garbage, which it does from level 3 on. */
+    boolean hasHolders() {
+        return client != null && client.version() >= 3;
+    }
+
     /** The number of the session that it has had last. */
     long lastSession() {
         return session;
@@ -154,7 +164,11 @@ final class Client {
     }
 
     boolean isFinished() {
-        return machine.isDead() || finished == lanes;
+        return machine.isDead() || finished == threads();
+    }
+
+    private int threads() {
+        return holds ? lanes + 1 : lanes;
     }
 
     /** kill -9: what it took and never acknowledged comes back when its session ends. */
@@ -177,7 +191,7 @@ final class Client {
     /** A thread has done its work. The last one ends the program, in good order or not. */
     void laneFinished() {
         finished++;
-        if (finished == lanes) {
+        if (finished == threads()) {
             if (setting.world().percent(50)) {
                 leave();
             } else {
@@ -186,7 +200,8 @@ final class Client {
         }
     }
 
-    private void leave() {
+    /** Ends the program in good order. */
+    void leave() {
         setting.recorder().note("client " + number + " leaves");
         long closing = session;
         setting.orphaned(closing);

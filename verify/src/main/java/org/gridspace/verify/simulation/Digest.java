@@ -35,7 +35,7 @@ final class Digest {
                 nodes = 31 * nodes + one(node);
             }
             return "Synced[" + nodes + ", " + news.token() + ", " + news.signalled() + ", " + news.epoch() + ", "
-                    + news.all() + ", " + news.recalls() + "]";
+                    + news.all() + ", " + news.recalls() + ", " + news.round() + "]";
         }
         return outcome.toString();
     }

@@ -15,6 +15,8 @@ interface Setting {
 
     Taste taste();
 
+    Holders holders();
+
     /** A machine in the same network. */
     SimulatedMachine newMachine();
 

@@ -14,6 +14,7 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.session.ClientConfig;
 import org.gridspace.client.session.Routes;
+import org.gridspace.server.engine.command.Level;
 import org.gridspace.verify.history.Action;
 import org.gridspace.verify.history.History;
 import org.gridspace.verify.history.Recorder;
@@ -40,6 +41,12 @@ public final class Simulation implements Setting, Network {
     /** How many of a hundred seeds have a heap that clients share. */
     private static final int SHARING_PERCENT = 20;
 
+    /** How many of a hundred others have a heap whose garbage is collected. */
+    private static final int HOLDING_PERCENT = 12;
+
+    /** Which of the hundred: none of them is among the seeds that have failed once for another reason. */
+    private static final int HOLDING_FROM = 71;
+
     private static final long QUIET_LEASES = 4;
 
     private static final long CONNECT_MILLIS = 400;
@@ -55,6 +62,8 @@ public final class Simulation implements Setting, Network {
     private final Settings settings;
     private final Numbers numbers;
     private final Taste taste;
+    private final boolean holds;
+    private final Holders holders;
     private final Agreement agreement;
     private final List<Node> nodes = new ArrayList<>();
     private final List<Client> clients = new ArrayList<>();
@@ -72,6 +81,8 @@ public final class Simulation implements Setting, Network {
         numbers = new Numbers(settings.steps());
         losesTail = world.percent(LOSING_PERCENT);
         taste = new Taste(world, numbers, losesTail, shares(seed));
+        holds = !losesTail && holds(seed);
+        holders = new Holders(world, holds ? 2 * settings.steps() : 0);
         leaseMillis = taste.hasOutages() ? LONG_LEASE_MILLIS : SESSION_LEASE_MILLIS;
         times = new ClientConfig(leaseMillis, leaseMillis / 3, CONNECT_MILLIS, ACKNOWLEDGE_MILLIS);
         agreement = new Agreement(world, recorder, conduct);
@@ -85,6 +96,12 @@ public final class Simulation implements Setting, Network {
     static int shares(long seed) {
         var chance = new SplittableRandom(seed);
         return chance.nextInt(100) < SHARING_PERCENT ? 10 + chance.nextInt(60) : 0;
+    }
+
+    /** Whether clients are holders, too, unless the log may lose its end: drawn by itself as well, and never where they share. */
+    static boolean holds(long seed) {
+        int dice = new SplittableRandom(seed).nextInt(100);
+        return dice >= HOLDING_FROM && dice < HOLDING_FROM + HOLDING_PERCENT;
     }
 
     /** Lives through one seed. What fails is in the outcome, with what happened until then. */
@@ -116,6 +133,9 @@ public final class Simulation implements Setting, Network {
         Complaints.hear();
         nodes.forEach(Node::start);
         faults.elect(nodes.get(0));
+        if (holds) { // else it may never get there
+            nodes.get(0).log().replica().rise(Level.NEWEST);
+        }
         for (int i = 0; i < settings.clients(); i++) {
             newClient();
         }
@@ -126,7 +146,8 @@ public final class Simulation implements Setting, Network {
     /** Looked at before each event. */
     private boolean isOver() {
         long steps = settings.steps() + 100L;
-        if (world.nowMillis() > MOST_MILLIS_A_STEP * steps || world.events() > MOST_EVENTS_A_STEP * steps) {
+        long mostMillis = MOST_MILLIS_A_STEP * steps + (holds ? Holders.WORK_MILLIS + LastCollections.MILLIS : 0);
+        if (world.nowMillis() > mostMillis || world.events() > MOST_EVENTS_A_STEP * steps) {
             throw new IllegalStateException("the clients get nowhere");
         }
         if (!healed && isWorkDone()) {
@@ -150,7 +171,11 @@ public final class Simulation implements Setting, Network {
     }
 
     private boolean isWorkDone() {
-        return numbers.stepsLeft() == 0 && clients.stream().allMatch(Client::isFinished);
+        return !isWorkLeft() && clients.stream().allMatch(Client::isFinished);
+    }
+
+    private boolean isWorkLeft() {
+        return numbers.stepsLeft() > 0 || holders.haveWork();
     }
 
     private void newClient() {
@@ -169,7 +194,7 @@ public final class Simulation implements Setting, Network {
     /** A client dies, and another one comes instead while there is work. */
     void kill(Client client) {
         client.die();
-        if (numbers.stepsLeft() > 0) {
+        if (isWorkLeft()) {
             world.inMillis(world.between(1, 500), this::newClient);
         }
     }
@@ -186,6 +211,8 @@ public final class Simulation implements Setting, Network {
         recorder.quiet();
         if (taste.shares()) {
             new Finale(this, () -> new Client(this, ++lastClient, 1), leaseMillis, this::takeWhatIsLeft).play();
+        } else if (holders.haveBegun()) {
+            new LastCollections(this, () -> new Client(this, ++lastClient, 0), this::takeWhatIsLeft).play();
         } else {
             takeWhatIsLeft();
         }
@@ -239,6 +266,11 @@ public final class Simulation implements Setting, Network {
     @Override
     public Taste taste() {
         return taste;
+    }
+
+    @Override
+    public Holders holders() {
+        return holders;
     }
 
     @Override

@@ -1,0 +1,139 @@
+package org.gridspace.verify.check;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.gridspace.verify.history.Action;
+import org.gridspace.verify.history.Deed;
+import org.gridspace.verify.history.History;
+import org.gridspace.verify.history.Operation;
+import org.gridspace.verify.history.Result;
+
+/** What must hold of the collection of garbage: nothing goes that a holder has or can reach, and in the end nothing else is left. */
+final class GarbageRules {
+    /** For how long a holder may be silent. */
+    private static final long ABSENCE_MILLIS = 600_000;
+
+    /** Objects up to this number stay by themselves. */
+    private static final long ROOTS = 255;
+
+    private final History history;
+    private final List<Operation> steps;
+    private final List<Violation> violations = new ArrayList<>();
+
+    GarbageRules(History history) {
+        this.history = history;
+        steps = history.operations().stream()
+                .filter(operation -> operation.action() instanceof Action.Keep)
+                .toList();
+    }
+
+    List<Violation> violations() {
+        if (history.crashes().isEmpty()) { // else any object, answer or pin may have been lost, and was allowed to be
+            checkHolders();
+            checkEnd();
+        }
+        return violations;
+    }
+
+    private void checkHolders() {
+        Map<Integer, Long> heardMillis = new HashMap<>();
+        Set<Integer> forgotten = new TreeSet<>();
+        for (Operation step : steps.stream().filter(Operation::isKnown).toList()) {
+            long since = heardMillis.getOrDefault(step.client(), step.invoked().millis());
+            if (step.responded().millis() - since + history.earlyMillis() >= ABSENCE_MILLIS) {
+                forgotten.add(step.client());
+            }
+            if (!forgotten.contains(step.client())) {
+                check(step);
+            }
+            if (step.result().isAnswer()) {
+                heardMillis.put(step.client(), step.invoked().millis());
+            }
+        }
+    }
+
+    private void check(Operation step) {
+        Action.Keep keep = keep(step);
+        if (step.result() instanceof Result.Kept kept) {
+            Set<Long> reached = reached(keep.has(), kept.found());
+            kept.gone().stream()
+                    .filter(reached::contains)
+                    .findFirst()
+                    .ifPresent(
+                            node -> add("node " + node + " has gone, which a holder has or can reach: " + step, step));
+        } else if (keep.deed() != Deed.FOUND && keep.has().containsAll(keep.nodes())) {
+            add("a step is refused that needs nothing but what its holder has: " + step, step);
+        }
+    }
+
+    private void checkEnd() {
+        Map<Long, List<Long>> found = new TreeMap<>();
+        Map<Long, Operation> counted = new TreeMap<>();
+        Set<Long> roots = new TreeSet<>();
+        for (Operation step : steps) {
+            if (keep(step).deed() == Deed.COUNT && step.result() instanceof Result.Kept kept) {
+                found.putAll(kept.found());
+                keep(step).nodes().forEach(node -> counted.put(node, step));
+                roots.addAll(keep(step).has());
+            }
+        }
+        counted.keySet().stream().filter(node -> node > 0 && node <= ROOTS).forEach(roots::add);
+        Set<Long> needed = reached(withPinned(roots, true), found);
+        Set<Long> allowed = reached(withPinned(roots, false), found);
+        for (Map.Entry<Long, Operation> each : counted.entrySet()) {
+            long node = each.getKey();
+            if (found.containsKey(node) ? !allowed.contains(node) : needed.contains(node)) {
+                String what = found.containsKey(node)
+                        ? " is left in the end, and nothing reaches it"
+                        : " has gone in the end, and is pinned or reached";
+                add("node " + node + what, each.getValue());
+                return;
+            }
+        }
+    }
+
+    /** These, and what is pinned in the end: for certain, or if steps of unknown outcome have turned out that way. */
+    private Set<Long> withPinned(Set<Long> roots, boolean forCertain) {
+        Set<Long> all = new TreeSet<>(roots);
+        Map<Long, Integer> pins = new HashMap<>();
+        for (Operation step : steps) {
+            Deed deed = keep(step).deed();
+            boolean counts = step.isKnown() ? step.result().isAnswer() : forCertain == (deed == Deed.UNPIN);
+            if (counts && deed == Deed.PIN_FOR_GOOD) {
+                all.addAll(keep(step).nodes());
+            } else if (counts && (deed == Deed.PIN || deed == Deed.UNPIN)) {
+                keep(step).nodes().forEach(node -> pins.merge(node, deed == Deed.PIN ? 1 : -1, Integer::sum));
+            }
+        }
+        pins.values().removeIf(count -> count <= 0);
+        all.addAll(pins.keySet());
+        return all;
+    }
+
+    private static Set<Long> reached(Collection<Long> from, Map<Long, List<Long>> references) {
+        Set<Long> reached = new TreeSet<>();
+        var open = new ArrayDeque<>(from);
+        while (!open.isEmpty()) {
+            long node = open.remove();
+            if (reached.add(node)) {
+                open.addAll(references.getOrDefault(node, List.of()));
+            }
+        }
+        return reached;
+    }
+
+    private static Action.Keep keep(Operation step) {
+        return (Action.Keep) step.action();
+    }
+
+    private void add(String explanation, Operation step) {
+        violations.add(Violation.of(Violation.Kind.GARBAGE, explanation, step));
+    }
+}

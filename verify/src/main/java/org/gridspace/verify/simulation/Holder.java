@@ -1,0 +1,170 @@
+package org.gridspace.verify.simulation;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.gridspace.client.HeapCalls;
+import org.gridspace.code.SharedValues;
+import org.gridspace.verify.history.Action;
+import org.gridspace.verify.history.Deed;
+import org.gridspace.verify.history.Result;
+import org.gridspace.vocabulary.heap.HeapChange;
+import org.gridspace.vocabulary.heap.HeapCustody;
+import org.gridspace.vocabulary.heap.HeapId;
+import org.gridspace.vocabulary.heap.HeapLimits;
+import org.gridspace.vocabulary.heap.HeapNews;
+import org.gridspace.vocabulary.heap.HeapPart;
+import org.gridspace.vocabulary.heap.HeapRound;
+import org.gridspace.vocabulary.heap.HeapStep;
+
+/** A process as a holder in the heap whose garbage is collected: the objects that it has, and its steps, which go into the history. Confined to one thread. */
+final class Holder {
+    private static final HeapId HEAP = HeapId.of(new UUID(2, 2));
+
+    private static final SharedValues NO_VALUES = new SharedValues(Set.of(), Holder.class.getClassLoader());
+
+    private static final HeapStep.Wait NOTHING = new HeapStep.Nothing();
+
+    private static final List<Long> COMMON = List.of(HolderShape.ROOT, HolderShape.SHELF);
+
+    private final Client client;
+    private final HeapCalls calls;
+    private final List<Long> own = new ArrayList<>();
+    private final Map<Long, List<HeapPart>> seen = new HashMap<>();
+    private boolean hasRoots;
+    private long epoch;
+    private long asked;
+    private long collected;
+
+    Holder(Client client) {
+        this.client = client;
+        calls = HeapCalls.of(client.space(), NO_VALUES);
+    }
+
+    /** The objects in its variables; whoever adds one has it from the answer to the last step, or has a pin for it. */
+    List<Long> own() {
+        return own;
+    }
+
+    /** Those, and the ones that everybody has. */
+    List<Long> has() {
+        return hasRoots ? Stream.concat(COMMON.stream(), own.stream()).toList() : List.of();
+    }
+
+    /** The last change that it has heard of. */
+    long epoch() {
+        return epoch;
+    }
+
+    /** The last collection that has asked it. */
+    long asked() {
+        return asked;
+    }
+
+    /** The last thorough collection that it knows to be over. */
+    long collected() {
+        return collected;
+    }
+
+    /** The slots of a node as the last step was told of them. */
+    List<HeapPart> seen(long node) {
+        return seen.getOrDefault(node, List.of());
+    }
+
+    /** Finds the roots, or makes them; answers whether it has them. */
+    boolean arrive() {
+        hasRoots = hasRoots
+                || look(Deed.LOOK, COMMON)
+                        && (seen.containsKey(HolderShape.ROOT)
+                                || step(Deed.FOUND, List.of(), HolderShape.roots(), NOTHING));
+        return hasRoots;
+    }
+
+    /** Answers, as the following do, whether it's known to be done. */
+    boolean look(Deed deed, List<Long> nodes) {
+        return step(deed, nodes, List.of(), NOTHING);
+    }
+
+    boolean link(List<HeapChange> changes) {
+        List<Long> used = changes.stream()
+                .flatMap(change -> Stream.concat(Stream.of(change.node()), references(change.parts())))
+                .filter(node -> !made(changes).contains(node))
+                .distinct()
+                .toList();
+        return step(Deed.LINK, used, changes, NOTHING);
+    }
+
+    boolean pin(HeapCustody.Pinning how, long object) {
+        Deed deed = switch (how) {
+            case FOR_GOOD -> Deed.PIN_FOR_GOOD;
+            case UNTIL_READ -> Deed.PIN;
+            case READ -> Deed.UNPIN;
+        };
+        return step(deed, List.of(object), List.of(), new HeapCustody.Pin(how, List.of(object)));
+    }
+
+    boolean answer(HeapCustody.Has has) {
+        return step(Deed.ANSWER, has.nodes(), List.of(), has);
+    }
+
+    /** Asks for a thorough collection that begins after that change; answers whether one is over. */
+    boolean collect(long after) {
+        return step(Deed.COLLECT, List.of(), List.of(), new HeapCustody.Collect(after)) && collected > after;
+    }
+
+    void watch(long millis) {
+        step(Deed.WATCH, List.of(), List.of(), new HeapStep.Watch(false, List.of(), millis));
+    }
+
+    private boolean step(Deed deed, List<Long> nodes, List<HeapChange> changes, HeapStep.Wait then) {
+        List<Long> wanted = deed == Deed.LOOK || deed == Deed.COUNT ? nodes : List.of();
+        var step = new HeapStep(
+                HEAP,
+                hasRoots ? 0 : HeapLimits.LONGEST_LEASE_MILLIS, // readings without a lease needn't be logged
+                epoch,
+                List.of(),
+                changes,
+                List.of(),
+                List.of(),
+                then,
+                wanted.stream().map(node -> new HeapStep.Wanted(node, 0)).toList(),
+                client.number());
+        seen.clear();
+        return client.ask(new Action.Keep(deed, nodes, made(changes), has()), () -> hear(calls.step(step), wanted))
+                .isAnswer();
+    }
+
+    private Result hear(HeapNews news, List<Long> wanted) {
+        epoch = news.epoch();
+        HeapRound round = news.round();
+        if (round != null) {
+            asked = Math.max(asked, round.asked());
+            collected = Math.max(collected, round.lastThorough());
+        }
+        Map<Long, List<Long>> found = new HashMap<>();
+        for (HeapNews.Node node : news.nodes()) {
+            if (wanted.contains(node.node()) && !(node instanceof HeapNews.Gone)) {
+                List<HeapPart> parts = node instanceof HeapNews.Whole whole ? whole.parts() : List.of();
+                seen.put(node.node(), parts);
+                found.put(node.node(), references(parts).toList());
+            }
+        }
+        return new Result.Kept(
+                found, wanted.stream().filter(node -> !found.containsKey(node)).toList());
+    }
+
+    private static Stream<Long> references(List<HeapPart> parts) {
+        return parts.stream().flatMap(part -> HolderShape.references(part).stream());
+    }
+
+    private static List<Long> made(List<HeapChange> changes) {
+        return changes.stream()
+                .filter(HeapChange.Made.class::isInstance)
+                .map(HeapChange::node)
+                .toList();
+    }
+}
