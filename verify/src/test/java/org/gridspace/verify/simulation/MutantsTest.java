@@ -2,9 +2,12 @@ package org.gridspace.verify.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.verify.check.Checker;
 import org.gridspace.verify.check.Verdict;
+import org.gridspace.verify.check.Violation;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +30,7 @@ class MutantsTest {
         int seed = 0;
         while (found == null && seed < MOST_SEEDS) {
             seed++;
-            if (HeapMutants.all().containsKey(mutant) && Simulation.shares(seed) == 0) {
+            if (Simulation.holds(seed) || HeapMutants.all().containsKey(mutant) && Simulation.shares(seed) == 0) {
                 continue;
             }
             Simulation.Outcome outcome = Simulation.run(seed, Settings.STANDARD, conduct);
@@ -40,5 +43,30 @@ class MutantsTest {
         }
         reporter.publishEntry(mutant, "seed " + seed + ": " + found);
         assertThat(found).as("a violation within %s seeds", MOST_SEEDS).isNotNull();
+    }
+
+    static Stream<String> garbageMutants() {
+        return GarbageMutants.all().keySet().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("garbageMutants")
+    void garbageMutant_isFoundByTheRulesOfGarbage(String mutant, TestReporter reporter) {
+        Conduct conduct = GarbageMutants.all().get(mutant);
+        Optional<String> found = LongStream.rangeClosed(1, MOST_SEEDS)
+                .filter(Simulation::holds)
+                .boxed()
+                .flatMap(seed -> garbage(seed, conduct))
+                .findFirst();
+        reporter.publishEntry(mutant, found.orElse("not found"));
+        assertThat(found).as("a violation within %s seeds", MOST_SEEDS).isPresent();
+    }
+
+    private static Stream<String> garbage(long seed, Conduct conduct) {
+        Simulation.Outcome outcome = Simulation.run(seed, Settings.STANDARD, conduct);
+        return new Checker(50_000)
+                .judge(outcome.history()).violations().stream()
+                        .filter(violation -> violation.kind() == Violation.Kind.GARBAGE)
+                        .map(violation -> "seed " + seed + ": " + violation.explanation());
     }
 }
