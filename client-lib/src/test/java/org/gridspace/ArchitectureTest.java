@@ -25,7 +25,7 @@ class ArchitectureTest extends ArchitectureRules {
                         "net.jini.core..",
                         "org.jspecify..",
                         "java..")
-                .check(product());
+                .check(classesInQuestion());
     }
 
     /** So that it can go. */
@@ -37,7 +37,7 @@ class ArchitectureTest extends ArchitectureRules {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.gridspace.former..")
-                .check(product());
+                .check(classesInQuestion());
     }
 
     @Test
@@ -48,6 +48,6 @@ class ArchitectureTest extends ArchitectureRules {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(SESSION)
-                .check(product());
+                .check(classesInQuestion());
     }
 }

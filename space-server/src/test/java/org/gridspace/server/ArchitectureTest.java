@@ -36,7 +36,7 @@ class ArchitectureTest extends ArchitectureRules {
                                 "it.unimi.dsi.fastutil..",
                                 "org.jspecify..")
                         .or(JavaClass.Predicates.type(LeaseKind.class))) // of the vocabulary, but for its name
-                .check(product());
+                .check(classesInQuestion());
     }
 
     @Test
@@ -73,7 +73,7 @@ class ArchitectureTest extends ArchitectureRules {
                 .mayOnlyBeAccessedByLayers("engine")
                 .whereLayer("engine")
                 .mayNotBeAccessedByAnyLayer()
-                .check(product());
+                .check(classesInQuestion());
     }
 
     @Test
@@ -98,6 +98,6 @@ class ArchitectureTest extends ArchitectureRules {
                 .callMethod(System.class, "identityHashCode", Object.class)
                 .orShould()
                 .accessClassesThat(JavaClass.Predicates.belongToAnyOf(ThreadLocal.class, Runtime.class))
-                .check(product());
+                .check(classesInQuestion());
     }
 }

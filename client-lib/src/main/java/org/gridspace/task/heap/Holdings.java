@@ -19,10 +19,13 @@ final class Holdings {
     /** Nodes that one step names. */
     private static final int AT_ONCE = 8_192;
 
-    /** How long a thread waits for a collection that is to make room, and how often it asks meanwhile. */
+    /** How long a thread waits for a collection that is to make room, and how often it asks meanwhile at most. */
     private static final long ROOM_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** It asks again after that part of the time that it has waited. */
+    private static final int LOOKS = 10;
 
     /** How often garbage is collected for a step that has no room: what processes let go of for one collection may be left for the next. */
     private static final int MOST_COLLECTIONS = 2;
@@ -143,7 +146,7 @@ final class Holdings {
                 if (round == null || round.lastThorough() > collect.after()) {
                     return round != null;
                 }
-                LockSupport.parkNanos(this, LOOK_NANOS);
+                LockSupport.parkNanos(this, Math.max(LOOK_NANOS, (System.nanoTime() - start) / LOOKS));
                 interrupted |= Thread.interrupted();
                 answer(); // the keeper may be waiting for this thread
             }

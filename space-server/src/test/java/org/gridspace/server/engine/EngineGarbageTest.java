@@ -17,6 +17,7 @@ import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapCustody.Pinning;
+import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapNews;
@@ -357,5 +358,60 @@ class EngineGarbageTest extends HeapScenario {
         has(session, begin(), X);
 
         EngineImageTest.assertGolden(engine, "image-3-garbage.txt");
+    }
+
+    @Test
+    void node_madeWithTheNumberOfAnArrayThatHasJustGone_isNotCountedDownForThat() throws Exception {
+        var array = new HeapChange.Made(Y, HeapKind.BLOCK, "[B", 3 << 20, List.of(new HeapPart(0, new byte[3 << 20])));
+        news(step(session)
+                .change(array)
+                .object(X, "a", new HeapPart(0, HeapReference.to(Y)))
+                .then(NOTHING));
+        has(session, begin());
+        while (nodes().contains(Y)) {
+            goOn();
+        }
+
+        news(step(session).object(Y, "b").then(NOTHING));
+        finish();
+
+        assertThat(heap().nodes().get(Y).references()).isZero();
+    }
+
+    @Test
+    void collections_ofSeveralHeaps_takeTurns() {
+        List<SharedHeap> heaps = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            var id = new HeapId(9, i);
+            var many = step(session).in(id, LEASE);
+            LongStream.range(X, X + 20_000).forEach(node -> many.object(node, "a"));
+            news(many.then(NOTHING));
+            long round = news(step(session).in(id, LEASE).then(new HeapCustody.Collect(0)))
+                    .round()
+                    .asked();
+            news(step(session).in(id, LEASE).then(new HeapCustody.Has(round, List.of(), true)));
+            heaps.add(engine.state().heaps().get(id));
+        }
+
+        while (heaps.stream().allMatch(heap -> heap.nodes().size() > 0)) {
+            now = engine.nextDeadlineMillis();
+            apply(new ServiceCommand.Tick());
+        }
+
+        assertThat(heaps).allMatch(heap -> heap.nodes().size() < 10_000);
+    }
+
+    @Test
+    void holder_thatWasMissedBeforeALongOutage_hasItsTimeAfterwards() {
+        news(step(b).in(HEAP, HeapLimits.LONGEST_LEASE_MILLIS)
+                .object(X, "a", NULL)
+                .then(NOTHING));
+        collect();
+
+        now += HeapLimits.ABSENCE_MILLIS;
+        apply(new ServiceCommand.BeginTerm(2));
+        collect();
+
+        assertThat(nodes()).containsExactly(X);
     }
 }

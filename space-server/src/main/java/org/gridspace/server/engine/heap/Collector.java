@@ -219,20 +219,20 @@ public final class Collector {
     }
 
     /** Its time has come. */
-    public void work(long nowMillis) {
+    public void work() {
         Trace trace = asking();
         if (trace != null) {
             trace.heardAll(holders.miss(trace.round()));
-        }
-        dueMillis = nowMillis + PAUSE_MILLIS;
-        if (trace == null) {
+        } else {
             trace(SLICE);
         }
     }
 
-    /** Its time has come, but another heap's collection has the turn. */
-    public void postpone(long nowMillis) {
-        dueMillis = nowMillis + 1;
+    /** If one is under way, it goes on when so many have had their turn, the present one included. */
+    public void postpone(int turns, long nowMillis) {
+        if (nodes.trace() != null) {
+            dueMillis = nowMillis + turns * PAUSE_MILLIS;
+        }
     }
 
     /** So many nodes have been changed. */

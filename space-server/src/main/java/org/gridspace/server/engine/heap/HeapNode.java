@@ -3,10 +3,9 @@ package org.gridspace.server.engine.heap;
 import it.unimi.dsi.fastutil.ints.Int2LongRBTreeMap;
 import it.unimi.dsi.fastutil.ints.Int2ObjectMap;
 import it.unimi.dsi.fastutil.ints.Int2ObjectRBTreeMap;
-import it.unimi.dsi.fastutil.ints.Int2ObjectSortedMap;
-import it.unimi.dsi.fastutil.ints.Int2ObjectSortedMaps;
 import java.io.IOException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapPart;
@@ -301,42 +300,40 @@ public final class HeapNode {
         return length;
     }
 
-    /** Visits the slots of the first chunk that there is from that one on; answers from which to go on, 0 if there are no more. */
-    int forEachSlot(int from, Consumer<byte[]> visitor) {
+    /** Visits slots from that one on for as long as the visitor answers true; answers from which to go on, 0 if there are no more. */
+    int forEachSlot(int from, Predicate<byte[]> visitor) {
         if (kind == HeapKind.BLOCK) {
             return 0;
-        } else if (from == 0) {
-            if (first != null) {
-                forEachSlot((SlotChunk) first, visitor);
+        }
+        int next = first == null ? 0 : forEachSlot(0, (SlotChunk) first, from, visitor);
+        if (next != 0 || rest == null) {
+            return next;
+        }
+        for (Int2ObjectMap.Entry<Chunk> each :
+                rest.tailMap(from / SlotChunk.SLOTS).int2ObjectEntrySet()) {
+            next = forEachSlot(each.getIntKey() * SlotChunk.SLOTS, (SlotChunk) each.getValue(), from, visitor);
+            if (next != 0) {
+                break;
             }
-            return rest == null ? 0 : 1;
         }
-        Int2ObjectSortedMap<Chunk> left = rest == null ? Int2ObjectSortedMaps.emptyMap() : rest.tailMap(from);
-        if (left.isEmpty()) {
-            return 0;
+        return next;
+    }
+
+    private static int forEachSlot(int start, SlotChunk chunk, int from, Predicate<byte[]> visitor) {
+        for (int slot = Math.max(0, from - start); slot < chunk.size(); slot++) {
+            if (!visitor.test(chunk.value(slot))) {
+                return start + slot + 1;
+            }
         }
-        int index = left.firstIntKey();
-        forEachSlot((SlotChunk) left.get(index), visitor);
-        return index + 1;
+        return 0;
     }
 
     /** Visits all slots. */
     void forEachSlot(Consumer<byte[]> visitor) {
-        if (kind == HeapKind.BLOCK) {
-            return;
-        }
-        if (first != null) {
-            forEachSlot((SlotChunk) first, visitor);
-        }
-        if (rest != null) {
-            rest.values().forEach(chunk -> forEachSlot((SlotChunk) chunk, visitor));
-        }
-    }
-
-    private static void forEachSlot(SlotChunk chunk, Consumer<byte[]> visitor) {
-        for (int slot = 0; slot < chunk.size(); slot++) {
-            visitor.accept(chunk.value(slot));
-        }
+        forEachSlot(0, slot -> {
+            visitor.accept(slot);
+            return true;
+        });
     }
 
     boolean hasBound() {

@@ -271,8 +271,8 @@ public final class HeapNodes {
             HeapNode node = own(number);
             write(node, new HeapPart(slot, SlotChunk.EMPTY), version, 0);
             touch(node, version, 0);
-        } else if (any != null) {
-            removeGarbage(any);
+        } else if (any != null && trace != null) {
+            removeGarbage(any, trace.round());
         }
     }
 
@@ -321,20 +321,13 @@ public final class HeapNodes {
         if (trace != null) {
             trace.keepAll(slot);
         }
-        HeapNode array = uncount(slot);
-        if (array != null && array.references() == 0 && array.kind() != HeapKind.OBJECT) {
-            unused.add(array);
+        if (HeapReference.is(slot) && nodes.containsKey(HeapReference.node(slot))) {
+            HeapNode array = own(HeapReference.node(slot));
+            array.countReferences(-1);
+            if (array.references() == 0 && array.kind() != HeapKind.OBJECT) {
+                unused.add(array);
+            }
         }
-    }
-
-    /** One slot less refers to an array; answers that, or null. */
-    private @Nullable HeapNode uncount(byte[] slot) {
-        if (!HeapReference.is(slot) || !nodes.containsKey(HeapReference.node(slot))) {
-            return null;
-        }
-        HeapNode array = own(HeapReference.node(slot));
-        array.countReferences(-1);
-        return array;
     }
 
     /** Removes arrays that nothing refers to, and what only they referred to. */
@@ -349,9 +342,14 @@ public final class HeapNodes {
     }
 
     /** Removes what a collection hasn't found. An array that it has found stays though nothing refers to it then: a process has it. */
-    void removeGarbage(HeapNode node) {
+    void removeGarbage(HeapNode node, long round) {
         remove(node);
-        node.forEachSlot(this::uncount);
+        node.forEachSlot(slot -> {
+            HeapNode array = HeapReference.is(slot) ? any(HeapReference.node(slot)) : null;
+            if (array != null && array.made() < round) { // else it only has the number of one that has gone
+                own(array.number()).countReferences(-1);
+            }
+        });
     }
 
     private void remove(HeapNode node) {

@@ -4,7 +4,7 @@ package org.gridspace.server.engine.heap;
  * A process that may have nodes of a heap.
  *
  * @param number that of a program; of a task, its session's with a minus
- * @param session in which it was told something last; 0 if it never was
+ * @param session in which it was told something last; 0 if it never was, or has closed that
  * @param joined the heap's last change when it was first heard of
  * @param told up to which change it may know the heap
  * @param answered the last collection to which it has said what it has, or needn't
@@ -26,6 +26,15 @@ public record Holder(
 
     Holder miss() {
         return new Holder(number, session, joined, told, answered, true, expiresAtMillis);
+    }
+
+    Holder leave(long until) {
+        return new Holder(number, 0, joined, told, answered, true, until);
+    }
+
+    /** Whether it has closed its session. */
+    boolean hasLeft() {
+        return isMissed && session == 0;
     }
 
     Holder until(long millis) {

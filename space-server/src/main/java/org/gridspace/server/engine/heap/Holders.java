@@ -87,7 +87,7 @@ public final class Holders {
                         .filter(holder -> holder.session() == session)
                         .toList()
                 : List.of();
-        leaving.forEach(holder -> put(holder.miss().until(nowMillis + RETURN_MILLIS)));
+        leaving.forEach(holder -> put(holder.leave(nowMillis + RETURN_MILLIS)));
         return !leaving.isEmpty();
     }
 
@@ -100,10 +100,10 @@ public final class Holders {
         all.values().removeIf(holder -> holder.expiresAtMillis() <= nowMillis);
     }
 
-    /** Nobody could be heard of while nobody led; who was missed before has no more time for that. */
+    /** Nobody could be heard of while nobody led. */
     public void beginTerm(long nowMillis) {
         all().stream()
-                .filter(holder -> !holder.isMissed())
+                .filter(holder -> !holder.hasLeft())
                 .forEach(holder -> put(holder.until(end(holder.number(), nowMillis))));
     }
 

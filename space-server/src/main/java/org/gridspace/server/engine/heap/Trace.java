@@ -20,7 +20,7 @@ public final class Trace {
     private long horizon;
     private long next;
     private long inHand;
-    private int chunk;
+    private int slot;
     private long keptBytes;
     private int keptNodes;
     private int effort;
@@ -44,7 +44,7 @@ public final class Trace {
      * @param horizon nodes that were made up to this change stay, for processes that haven't said what they have
      * @param next the node that its walk through all of them comes to next; 0 at the end
      * @param inHand the node of whose slots it has looked at some; 0 for none
-     * @param chunk from where it goes on there
+     * @param slot with which it goes on there
      * @param keptBytes as how much all nodes counted when it began, less what it has removed
      * @param keptNodes the same as their number
      * @param open the other nodes whose slots it has to look at, the last first
@@ -56,7 +56,7 @@ public final class Trace {
             long horizon,
             long next,
             long inHand,
-            int chunk,
+            int slot,
             long keptBytes,
             int keptNodes,
             long[] open) {}
@@ -76,14 +76,14 @@ public final class Trace {
         horizon = state.horizon();
         next = state.next();
         inHand = state.inHand();
-        chunk = state.chunk();
+        slot = state.slot();
         keptBytes = state.keptBytes();
         keptNodes = state.keptNodes();
         open.addElements(0, state.open());
     }
 
     public State state() {
-        return new State(round, phase, horizon, next, inHand, chunk, keptBytes, keptNodes, open.toLongArray());
+        return new State(round, phase, horizon, next, inHand, slot, keptBytes, keptNodes, open.toLongArray());
     }
 
     long round() {
@@ -118,10 +118,10 @@ public final class Trace {
     }
 
     /** What a slot refers to stays. */
-    void keepAll(byte[] slot) {
+    void keepAll(byte[] bytes) {
         if (phase != Phase.SWEEPING) {
             effort++;
-            HeapReference.all(slot, number -> {
+            HeapReference.all(bytes, number -> {
                 effort++;
                 keep(number);
                 return true;
@@ -160,7 +160,7 @@ public final class Trace {
         effort = 0;
         for (; effort < most; effort++) {
             if (phase == Phase.MARKING) {
-                mark();
+                mark(most);
                 continue;
             }
             HeapNode node = walkOn();
@@ -172,7 +172,7 @@ public final class Trace {
                 keptBytes = Math.max(0, keptBytes - node.weight());
                 keptNodes--;
                 effort += node.weight() / HeapLimits.NODE_BYTES;
-                nodes.removeGarbage(node);
+                nodes.removeGarbage(node, round);
             }
         }
         return false;
@@ -197,7 +197,7 @@ public final class Trace {
         }
     }
 
-    private void mark() {
+    private void mark(int most) {
         if (inHand == 0 && open.isEmpty()) {
             walk(Phase.SWEEPING);
             return;
@@ -205,8 +205,13 @@ public final class Trace {
             inHand = open.popLong();
         }
         HeapNode node = nodes.get(inHand);
-        chunk = node == null ? 0 : node.forEachSlot(chunk, this::keepAll);
-        if (chunk == 0) {
+        slot = node == null
+                ? 0
+                : node.forEachSlot(slot, bytes -> {
+                    keepAll(bytes);
+                    return effort < most;
+                });
+        if (slot == 0) {
             inHand = 0;
         }
     }

@@ -46,7 +46,7 @@ final class CollectorItems {
         sink.number(trace.horizon());
         sink.u64(trace.next());
         sink.u64(trace.inHand());
-        sink.number(trace.chunk());
+        sink.number(trace.slot());
         sink.number(trace.keptBytes());
         sink.number(trace.keptNodes());
         sink.number(trace.open().length);
@@ -62,7 +62,7 @@ final class CollectorItems {
                 source.number(),
                 source.u64(),
                 source.u64(),
-                source.number(Integer.MAX_VALUE, "chunk"),
+                source.number(Integer.MAX_VALUE, "slot"),
                 source.number(),
                 source.number(Integer.MAX_VALUE, "nodes"),
                 nodes(source));

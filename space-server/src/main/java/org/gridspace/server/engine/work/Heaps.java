@@ -3,6 +3,7 @@ package org.gridspace.server.engine.work;
 import it.unimi.dsi.fastutil.longs.Long2ObjectRBTreeMap;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -140,27 +141,29 @@ public final class Heaps implements Deadlines.Owner {
 
     /** Ends the heaps whose time is up, and goes on with the collection of one. */
     void expire() {
-        boolean hasCollected = false;
+        if (deadlines.next() > turn.nowMillis()) {
+            return;
+        }
+        var collecting = new LinkedHashSet<SharedHeap>();
         long number;
         while ((number = deadlines.pollDue(turn.nowMillis())) >= 0) {
             SharedHeap due = byNumber.get(number);
             if (due != null && due.expiresAtMillis() <= turn.nowMillis()) {
                 end(due);
             } else if (due != null) {
-                collect(due, hasCollected);
-                hasCollected = true;
+                collecting.add(due);
             }
         }
-    }
-
-    private void collect(SharedHeap heap, boolean later) {
-        if (later) {
-            heap.collector().postpone(turn.nowMillis());
-        } else {
-            heap.collector().work(turn.nowMillis());
+        int place = 0;
+        for (SharedHeap heap : collecting) {
+            if (place == 0) {
+                heap.collector().work();
+            }
+            heap.collector().postpone(place == 0 ? collecting.size() : place, turn.nowMillis()); // each in its turn
+            place++;
+            deadlines.note(heap.number(), deadlineOf(heap.number()));
+            review(heap, heap.collector().dueMillis());
         }
-        deadlines.note(heap.number(), deadlineOf(heap.number()));
-        review(heap, heap.collector().dueMillis());
     }
 
     /** With all that is in it: who waits there is told, and monitors are nobody's. */
