@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.grid.LocalOptions;
 
@@ -12,6 +15,8 @@ final class WorkerCommandLine {
     /** Properties that a worker process takes over from this one. */
     private static final List<String> INHERITED =
             List.of("gridspace.sandbox.image", "gridspace.home", "gridspace.log.level", "java.io.tmpdir");
+
+    private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(G1|Z|Shenandoah|Parallel)GC");
 
     private WorkerCommandLine() {}
 
@@ -24,7 +29,8 @@ final class WorkerCommandLine {
     static List<String> of(TrackerAddress tracker, LocalOptions options, JarCopies copies) throws IOException {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-Xmx256m"));
+        command.addAll(collector(System.getenv()));
+        command.addAll(List.of("-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-Xmx256m"));
         for (String name : INHERITED) {
             String value = System.getProperty(name);
             if (value != null) {
@@ -41,5 +47,13 @@ final class WorkerCommandLine {
             command.addAll(List.of("--policy", policy.toAbsolutePath().toString()));
         }
         return command;
+    }
+
+    /** The serial collector, unless the environment names another for all JVMs: Java refuses two. */
+    static List<String> collector(Map<String, String> environment) {
+        boolean isNamed = Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+                .anyMatch(name ->
+                        COLLECTOR.matcher(environment.getOrDefault(name, "")).find());
+        return isNamed ? List.of() : List.of("-XX:+UseSerialGC");
     }
 }
