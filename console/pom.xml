@@ -38,6 +38,13 @@
   <build>
     <plugins>
       <plugin>
+        <!-- Commands are tested as they ship: from target/dist, with its archive of classes. -->
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution><id>default-test</id><phase>integration-test</phase></execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- target/dist is what the launcher runs: every jar in lib, and the sandbox's runtime image -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -9,6 +9,9 @@
   <artifactId>gridspace-testkit</artifactId>
   <description>Test support shared by all modules: architecture rules, manual clock, seeded generators, invariants</description>
 
+  <properties>
+    <forkCount>1</forkCount> <!-- few tests, which wait for nothing -->
+  </properties>
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>

@@ -9,6 +9,9 @@
   <artifactId>gridspace-worker</artifactId>
   <description>Takes tasks, runs them in sandboxed child processes, writes their results</description>
 
+  <properties>
+    <argLine>-XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/build/optimize-hashes.json"</argLine>
+  </properties>
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-policy</artifactId></dependency>

@@ -3,12 +3,18 @@ package org.gridspace.console;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import org.apache.logging.log4j.Logger;
 import org.gridspace.console.command.GridCommand;
 import org.gridspace.testkit.ArchitectureRules;
 import org.junit.jupiter.api.Test;
 
 class ArchitectureTest extends ArchitectureRules {
+    @Override
+    protected JavaClasses classesInQuestion() {
+        return product();
+    }
+
     /** A logger that is made with its command knows nothing of {@code --verbose}, which is read after that. */
     @Test
     void commands_makeNoLogger() {

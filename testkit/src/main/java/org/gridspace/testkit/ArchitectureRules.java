@@ -7,18 +7,37 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** The rules that hold in every module: a module's {@code ArchitectureTest} extends this and adds its own. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class ArchitectureRules {
-    private static final JavaClasses PRODUCT = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("/shaded/") && !location.contains("gridspace-river"))
-            .importPackages("org.gridspace");
+    private @Nullable JavaClasses own;
+
+    /** Read when it's first wanted, which takes seconds. */
+    private static final class Product {
+        static final JavaClasses CLASSES = new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .withImportOption(location -> !location.contains("/shaded/") && !location.contains("gridspace-river"))
+                .importPackages("org.gridspace");
+    }
 
     /** The product's classes that are on the module's class path, without what is shaded. */
-    protected JavaClasses product() {
-        return PRODUCT;
+    protected static JavaClasses product() {
+        return Product.CLASSES;
+    }
+
+    /** What the common rules look at: the module's own classes. The module that has all others on its class path looks at all of them together. */
+    protected JavaClasses classesInQuestion() {
+        JavaClasses its = own;
+        if (its == null) {
+            its = new ClassFileImporter().importPath(Path.of("target", "classes"));
+            own = its;
+        }
+        return its;
     }
 
     @Test
@@ -27,7 +46,7 @@ public abstract class ArchitectureRules {
                 .matching("org.gridspace.(**)")
                 .should()
                 .beFreeOfCycles()
-                .check(PRODUCT);
+                .check(classesInQuestion());
     }
 
     @Test
@@ -40,6 +59,6 @@ public abstract class ArchitectureRules {
                 .dependOnClassesThat(JavaClass.Predicates.resideInAPackage(engine + "..")
                         .and(DescribedPredicate.not(
                                 JavaClass.Predicates.resideInAnyPackage(engine, engine + ".command"))))
-                .check(PRODUCT);
+                .check(classesInQuestion());
     }
 }

@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A {@code gridspace} command in a process of its own, started as the launcher does. */
 final class Launched implements AutoCloseable {
-    private static final List<String> NOT_SHIPPED =
-            List.of("archunit", "junit", "assertj", "testkit", "net/jini", "apache/river", "esotericsoftware", "ow2");
+    /** What the build has made before these tests, and the launcher runs. */
+    static final Path DIST = Path.of("target", "dist").toAbsolutePath();
+
+    private static final String SHIPPED = DIST.resolve("lib") + File.separator + "*";
+    private static final String WITH_TESTS = SHIPPED + File.pathSeparator + DIST.resolveSibling("test-classes");
 
     private final Process process;
     private final List<String> out = new CopyOnWriteArrayList<>();
@@ -45,7 +45,7 @@ final class Launched implements AutoCloseable {
 
     /** In a folder, with more options for its JVM. */
     static Launched gridspaceIn(Path folder, List<String> jvmOptions, String... args) {
-        return launch(folder, jvmOptions, classPath(place -> true), args);
+        return launch(folder, jvmOptions, WITH_TESTS, args);
     }
 
     /** The launcher itself, with a security manager asked for. */
@@ -57,36 +57,21 @@ final class Launched implements AutoCloseable {
         return start(Path.of("").toAbsolutePath(), command, args);
     }
 
-    /** With other code than that of this build's folders. */
+    /** With other code than this build's. */
     static Launched gridspaceOn(String classPath, List<String> jvmOptions, String... args) {
         return launch(Path.of("").toAbsolutePath(), jvmOptions, classPath, args);
     }
 
-    /** What an archive would have. */
-    static String shippedClassPath() {
-        return classPath(place -> !place.endsWith("test-classes"));
-    }
-
     /** Without the classes of these tests on its class path. */
     static Launched gridspaceWithoutTests(Path folder, String... args) {
-        return launch(folder, List.of(), classPath(place -> !place.endsWith("test-classes")), args);
-    }
-
-    /** What the launcher's class path has: not the test tools, and of shaded libraries not the originals. */
-    private static String classPath(Predicate<Path> also) {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(Path::of)
-                .filter(place -> NOT_SHIPPED.stream().noneMatch(place.toString()::contains))
-                .filter(also)
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator));
+        return launch(folder, List.of(), SHIPPED, args);
     }
 
     /** On a machine that has IPv6 alone, as far as the command can see; for root. */
     static Launched gridspaceWithoutIpv4(String... args) {
         String network = "ip link set lo up && ip -4 addr flush dev lo && exec \"$@\"";
         var command = new ArrayList<>(List.of("unshare", "--net", "sh", "-c", network, "sh"));
-        command.addAll(command(List.of(), classPath(place -> true), args));
+        command.addAll(command(List.of(), WITH_TESTS, args));
         return start(Path.of("").toAbsolutePath(), command, args);
     }
 
@@ -95,7 +80,7 @@ final class Launched implements AutoCloseable {
         Files.writeString(hosts, "127.0.0.1 localhost " + name + "\n");
         String machine = "ip link set lo up && mount --bind \"$0\" /etc/hosts && exec \"$@\"";
         var command = new ArrayList<>(List.of("unshare", "--net", "--mount", "sh", "-c", machine, hosts.toString()));
-        command.addAll(command(List.of(), classPath(place -> true), args));
+        command.addAll(command(List.of(), WITH_TESTS, args));
         return start(Path.of("").toAbsolutePath(), command, args);
     }
 
@@ -109,10 +94,9 @@ final class Launched implements AutoCloseable {
         command.addAll(List.of("env", "--default-signal=INT"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
-        String image = System.getProperty("gridspace.sandbox.image");
-        if (image != null) {
-            command.add("-Dgridspace.sandbox.image=" + image);
-        }
+        command.addAll(List.of("-XX:SharedArchiveFile=" + DIST.resolve("classes.jsa"), "-Xlog:all=error"));
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
+        command.add("-Dgridspace.sandbox.image=" + DIST.resolve("runtime-image"));
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", classPath, "org.gridspace.console.Gridspace"));
         command.addAll(List.of(args));

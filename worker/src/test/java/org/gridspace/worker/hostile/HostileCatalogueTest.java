@@ -10,12 +10,14 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.gridspace.worker.Compiling;
 import org.gridspace.worker.hostile.Attack.Aim;
 import org.gridspace.worker.sandbox.OrdinaryUser;
 import org.gridspace.worker.sandbox.SandboxLevel;
@@ -49,10 +51,11 @@ class HostileCatalogueTest {
         OrdinaryUser user = OrdinaryUser.in(folder);
         Path open = Files.createDirectory(folder.resolve(ORDINARY));
         OrdinaryUser.open(open);
-        var ordinary = CompletableFuture.supplyAsync(() -> lines(user, open, "controlled"));
+        List<String> compiling = Compiling.optionsIn(folder);
+        var ordinary = CompletableFuture.supplyAsync(() -> lines(user, open, compiling, "controlled"));
         if (AM_ROOT) {
             Path closed = Files.createDirectory(folder.resolve(ROOT));
-            results.put(ROOT, lines(OrdinaryUser.same(), closed));
+            results.put(ROOT, lines(OrdinaryUser.same(), closed, compiling));
         }
         results.put(ORDINARY, ordinary.get());
         Files.write(
@@ -62,15 +65,15 @@ class HostileCatalogueTest {
                         .toList());
     }
 
-    private static List<Line> lines(OrdinaryUser user, Path home, String... more) {
-        List<String> options = List.of(
+    private static List<Line> lines(OrdinaryUser user, Path home, List<String> compiling, String... more) {
+        List<String> options = new ArrayList<>(List.of(
                 "-Xmx768m",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Djava.io.tmpdir=" + home,
                 "-Duser.home=" + home,
                 "-Dgridspace.home=" + home,
-                "-D" + Targets.SECRET_NAME + "=" + Targets.SECRET);
+                "-D" + Targets.SECRET_NAME + "=" + Targets.SECRET));
+        options.addAll(compiling);
         String[] arguments =
                 Stream.concat(Stream.of(home.toString()), Stream.of(more)).toArray(String[]::new);
         var builder = new ProcessBuilder(user.java(options, CatalogueRun.class, arguments))

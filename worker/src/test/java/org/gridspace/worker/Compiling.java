@@ -1,0 +1,33 @@
+package org.gridspace.worker;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+
+/** How JVMs compile that tests start, and that hash the tests' class path: as the tests' own do. */
+public final class Compiling {
+    private static final Path DIRECTIVES =
+            Path.of("..", "build", "optimize-hashes.json").toAbsolutePath();
+
+    private Compiling() {}
+
+    /** Options for a JVM of this user. */
+    public static List<String> options() {
+        return options(DIRECTIVES);
+    }
+
+    /** The same for any user who can get into that folder. */
+    public static List<String> optionsIn(Path folder) throws IOException {
+        Path copy =
+                Files.copy(DIRECTIVES, folder.resolve(DIRECTIVES.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        return options(Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-r--r--")));
+    }
+
+    private static List<String> options(Path directives) {
+        return List.of(
+                "-XX:+UnlockDiagnosticVMOptions", "-XX:-DisplayVMOutput", "-XX:CompilerDirectivesFile=" + directives);
+    }
+}
