@@ -31,6 +31,7 @@ public final class Collector {
     private boolean isOn;
     private long nextLoad = LEAST_GROWTH;
     private long dueMillis = NEVER;
+    private long workedMillis;
     private boolean isThorough;
     private boolean isPressed;
     private long lastThorough;
@@ -41,6 +42,7 @@ public final class Collector {
      * @param isOn whether all who have used the heap tell what they refer to
      * @param nextLoad at which {@linkplain #load load} the next collection begins
      * @param dueMillis when the present one goes on
+     * @param workedMillis when it went on last
      * @param isThorough whether that is a thorough one
      * @param isPressed whether somebody waits for the next thorough one
      * @param lastThorough the last thorough one that is over
@@ -50,6 +52,7 @@ public final class Collector {
             boolean isOn,
             long nextLoad,
             long dueMillis,
+            long workedMillis,
             boolean isThorough,
             boolean isPressed,
             long lastThorough,
@@ -68,7 +71,14 @@ public final class Collector {
     public State state() {
         Trace trace = nodes.trace();
         return new State(
-                isOn, nextLoad, dueMillis, isThorough, isPressed, lastThorough, trace == null ? null : trace.state());
+                isOn,
+                nextLoad,
+                dueMillis,
+                workedMillis,
+                isThorough,
+                isPressed,
+                lastThorough,
+                trace == null ? null : trace.state());
     }
 
     /** As it was when a picture was taken. */
@@ -76,6 +86,7 @@ public final class Collector {
         isOn = state.isOn();
         nextLoad = state.nextLoad();
         dueMillis = state.dueMillis();
+        workedMillis = state.workedMillis();
         isThorough = state.isThorough();
         isPressed = state.isPressed();
         lastThorough = state.lastThorough();
@@ -218,8 +229,14 @@ public final class Collector {
         goOnIfHeard(nowMillis);
     }
 
-    /** Its time has come. */
-    public void work() {
+    /** When {@link #work} was called last. */
+    public long workedMillis() {
+        return workedMillis;
+    }
+
+    /** Its time has come, and it's its turn. */
+    public void work(long nowMillis) {
+        workedMillis = nowMillis;
         Trace trace = asking();
         if (trace != null) {
             trace.heardAll(holders.miss(trace.round()));
@@ -228,10 +245,10 @@ public final class Collector {
         }
     }
 
-    /** If one is under way, it goes on when so many have had their turn, the present one included. */
-    public void postpone(int turns, long nowMillis) {
+    /** If one is under way, it goes on after a pause. */
+    public void postpone(long nowMillis) {
         if (nodes.trace() != null) {
-            dueMillis = nowMillis + turns * PAUSE_MILLIS;
+            dueMillis = nowMillis + PAUSE_MILLIS;
         }
     }
 

@@ -19,6 +19,7 @@ final class CollectorItems {
         sink.flag(state.isOn());
         sink.number(state.nextLoad());
         Parts.moment(state.dueMillis(), sink);
+        sink.number(state.workedMillis());
         sink.flag(state.isThorough());
         sink.flag(state.isPressed());
         sink.number(state.lastThorough());
@@ -34,6 +35,7 @@ final class CollectorItems {
                 source.flag(),
                 source.number(),
                 Parts.moment(source),
+                source.number(),
                 source.flag(),
                 source.flag(),
                 source.number(),

@@ -2,6 +2,7 @@ package org.gridspace.server.engine.work;
 
 import it.unimi.dsi.fastutil.longs.Long2ObjectRBTreeMap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -139,7 +140,7 @@ public final class Heaps implements Deadlines.Owner {
         }
     }
 
-    /** Ends the heaps whose time is up, and goes on with the collection of one. */
+    /** Ends the heaps whose time is up, and goes on with the collection that has waited longest. */
     void expire() {
         if (deadlines.next() > turn.nowMillis()) {
             return;
@@ -154,13 +155,12 @@ public final class Heaps implements Deadlines.Owner {
                 collecting.add(due);
             }
         }
-        int place = 0;
+        collecting.stream()
+                .map(SharedHeap::collector)
+                .min(Comparator.comparingLong(Collector::workedMillis))
+                .ifPresent(collector -> collector.work(turn.nowMillis()));
         for (SharedHeap heap : collecting) {
-            if (place == 0) {
-                heap.collector().work();
-            }
-            heap.collector().postpone(place == 0 ? collecting.size() : place, turn.nowMillis()); // each in its turn
-            place++;
+            heap.collector().postpone(turn.nowMillis());
             deadlines.note(heap.number(), deadlineOf(heap.number()));
             review(heap, heap.collector().dueMillis());
         }
