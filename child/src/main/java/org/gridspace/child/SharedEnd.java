@@ -49,11 +49,11 @@ final class SharedEnd {
     }
 
     private record Looking(@Nullable Object value, OutputStream to)
-            implements SharedHeap.Serialization<@Nullable Void, IOException> {
+            implements SharedHeap.Serialization<OutputStream, IOException> {
         @Override
-        public @Nullable Void run() throws IOException {
+        public OutputStream run() throws IOException {
             ObjectGraph.write(value, to, Leaving.TASK);
-            return null;
+            return to;
         }
     }
 }
