@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param classPath jars and folders
  */
 public record JavaCommand(List<String> options, List<String> classPath) {
-    private static final List<String> COMMON = List.of("-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:MetaspaceSize=64m");
+    private static final List<String> COMMON = List.of(collector(), "-XX:-UsePerfData", "-XX:MetaspaceSize=64m");
 
     private static final List<String> FAST = List.of(
             "-XX:SharedArchiveFile=",
@@ -48,6 +48,14 @@ public record JavaCommand(List<String> options, List<String> classPath) {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> FAST.stream().anyMatch(option::startsWith))
                 .toList();
+    }
+
+    /** The collector that this process was told to use, as its environment may tell all that it starts; else the serial one. */
+    public static String collector() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.matches("-XX:\\+Use(G1|Z|Shenandoah|Parallel)GC"))
+                .findFirst()
+                .orElse("-XX:+UseSerialGC");
     }
 
     /** This process's class path. */

@@ -18,7 +18,7 @@ final class OwnRelease {
     static Release get() {
         List<String> java = new ArrayList<>();
         java.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        java.addAll(List.of("-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xshare:auto"));
+        java.addAll(List.of(JavaCommand.collector(), "-XX:-UsePerfData", "-Xshare:auto"));
         java.addAll(JavaCommand.fastOptions());
         String image = System.getProperty(IMAGE);
         if (image != null) {
