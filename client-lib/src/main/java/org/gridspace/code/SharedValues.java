@@ -47,6 +47,13 @@ public final class SharedValues {
         this.isPlain = isPlain;
     }
 
+    /** For a job's values, where tasks may make objects of classes of which the master has shared none: those beside this one are the program's. */
+    public static SharedValues ofJob(Set<String> ownClasses, ClassLoader loader, Class<?> program) {
+        var values = new SharedValues(ownClasses, loader);
+        values.program = program;
+        return values;
+    }
+
     /** For a program whose shared classes needn't be woven. */
     public static SharedValues plain(Set<String> ownClasses, ClassLoader loader) {
         return new SharedValues(ownClasses, loader, true);

@@ -42,10 +42,10 @@ final class JobHeap {
         this.ownClasses = ownClasses;
     }
 
-    private synchronized SharedHeap heap(ClassLoader program) {
+    private synchronized SharedHeap heap(TaskFuture<?> task) {
         SharedHeap its = heap;
         if (its == null) {
-            SharedValues made = new SharedValues(ownClasses, program);
+            SharedValues made = SharedValues.ofJob(ownClasses, task.loader(), task.program());
             its = SharedHeap.open(HeapId.of(job), HeapCalls.of(client, made), leaseMillis);
             values = made;
             heap = its;
@@ -64,14 +64,13 @@ final class JobHeap {
     /**
      * Packs a task. The space has what that holds of shared objects when this returns.
      *
-     * @param program loads the task's classes
      * @param mentions gets those objects; null if this process has none
      */
-    PackedTask pack(ClassLoader program, @Nullable Mentions mentions, Packing packing) {
+    PackedTask pack(TaskFuture<?> task, @Nullable Mentions mentions, Packing packing) {
         if (mentions == null) {
             return packing.pack(null);
         }
-        SharedHeap its = heap(program);
+        SharedHeap its = heap(task);
         SharedValues shared = values();
         while (true) {
             int before = shared == null ? 0 : shared.classCount();
@@ -83,8 +82,8 @@ final class JobHeap {
     }
 
     /** Sees to it that the job has a heap, as its tasks can't make one. */
-    void begin(ClassLoader program) {
-        SharedHeap its = heap(program);
+    void begin(TaskFuture<?> task) {
+        SharedHeap its = heap(task);
         if (!its.isInUse()) {
             its.acquire();
         }

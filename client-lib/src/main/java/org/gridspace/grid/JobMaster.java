@@ -135,7 +135,7 @@ final class JobMaster {
         boolean sent = false;
         try {
             Mentions mentions = SharedUse.hasBegun() ? new Mentions() : null;
-            PackedTask packed = heap.pack(future.loader(), mentions, shared -> {
+            PackedTask packed = heap.pack(future, mentions, shared -> {
                 Captured captured = sender.captured(shared);
                 end(last.getAndSet(captured));
                 return sender.pack(task, future, captured);
@@ -167,7 +167,7 @@ final class JobMaster {
         try {
             sender.prepare(packed);
             if (packed.isSharing()) {
-                heap.begin(future.loader());
+                heap.begin(future);
             }
             send(submitted, packed, sender.javaOf(packed, captured));
             sent = true;

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import net.jini.core.entry.Entry;
@@ -19,6 +20,7 @@ import org.gridspace.task.Subtask;
 import org.gridspace.task.Subtasks;
 import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.task.TaskProgress;
+import org.gridspace.task.heap.Mentions;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.PieceRequest;
@@ -41,6 +43,9 @@ final class PipeSpace extends Operations implements JobSpace {
     private final UUID job;
     private final int task;
     private final ConcurrentHashMap<String, PipeLock> locks = new ConcurrentHashMap<>();
+
+    /** The shared objects that subtasks have captured, until these have ended. */
+    private final Set<Mentions> captured = ConcurrentHashMap.newKeySet();
 
     private PipeSpace(Link link, UUID job, int task) {
         super(link, 0);
@@ -145,8 +150,13 @@ final class PipeSpace extends Operations implements JobSpace {
 
     @Override
     public <T extends @Nullable Object> Subtask<T> submit(GridCallable<T> task) {
-        byte[] bytes = States.bytes(task);
-        return new PipeSubtask<>(this, bytes, link().asker().submit(Subtasks.packed(bytes)));
+        var mentions = new Mentions();
+        byte[] bytes = mentions.writing(() -> States.bytes(task));
+        byte[] packed = mentions.writing(() -> Subtasks.packed(bytes));
+        if (!mentions.isEmpty()) {
+            captured.add(mentions);
+        }
+        return new PipeSubtask<>(this, bytes, link().asker().submit(packed), () -> captured.remove(mentions));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.gridspace.child.grid;
 
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -14,6 +15,7 @@ import org.gridspace.task.JobSpaceException.Reason;
 import org.gridspace.task.Subtask;
 import org.gridspace.task.SubtaskFailed;
 import org.gridspace.task.SubtaskResult;
+import org.gridspace.task.heap.Mentions;
 import org.gridspace.vocabulary.MatchKind;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +31,20 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     private final PipeSpace space;
     private final byte[] task;
     private final long number;
+    private final Runnable ended;
     private @Nullable Outcome outcome; // guarded by this
 
     /** Either a value or what was thrown. */
     private record Outcome(@Nullable Object value, @Nullable Throwable thrown) {}
 
-    /** @param number the space's name for it, 0 if it isn't there */
-    PipeSubtask(PipeSpace space, byte[] task, long number) {
+    /**
+     * One that has been submitted.
+     *
+     * @param number the space's name for it, 0 if it isn't there
+     * @param ended called when its outcome is here
+     */
+    PipeSubtask(PipeSpace space, byte[] task, long number, Runnable ended) {
+        this.ended = ended;
         this.space = space;
         this.task = task;
         this.number = number;
@@ -48,6 +57,7 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
         if (known == null) {
             known = isOthers() ? fromSpace() : runHere();
             outcome = known;
+            ended.run();
         }
         if (known.thrown() != null) {
             throw new ExecutionException(known.thrown());
@@ -72,7 +82,8 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     }
 
     private Outcome read(SubtaskResult result) {
-        Object value = result.value == null ? null : object(result.value);
+        byte[] bytes = result.value;
+        Object value = bytes == null ? null : Mentions.ofResult(() -> object(bytes));
         if (Boolean.TRUE.equals(result.returned)) {
             return new Outcome(value, null);
         }
@@ -94,7 +105,9 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
         try {
             AskPort port = space.link().asker().port();
             Object value = port.call((GridCallable<?>) States.state(task));
-            return new Outcome(value == null ? null : object(port.write(value)), null);
+            Object copy = value == null ? null : object(new Mentions().writing(() -> port.write(value)));
+            Reference.reachabilityFence(value); // until the copy has its shared objects
+            return new Outcome(copy, null);
         } catch (VirtualMachineError e) {
             throw e; // this process is at its end, not the subtask
         } catch (Throwable e) { // a task may throw anything, and all of it is its outcome

@@ -115,6 +115,11 @@ public final class Mentions {
         }
     }
 
+    /** Whether there are none. */
+    public boolean isEmpty() {
+        return nodes.isEmpty();
+    }
+
     /** In the order in which they were met. */
     Map<Heap, List<ObjectNode>> byHeap() {
         Map<Heap, List<ObjectNode>> byHeap = new LinkedHashMap<>();

@@ -3,9 +3,10 @@ package org.gridspace.local.programs;
 import java.util.Arrays;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
+import org.gridspace.task.JobSpace;
 import org.gridspace.task.SharedObject;
 
-/** Each task is given a shared object and returns a new one: more in all than a job may have at a time. */
+/** Each task is given a shared object, hands it through a subtask, and returns a new one: more in all than a job may have at a time. */
 public final class Parcels implements Function<ExecutorService, String> {
     private static final int TASKS = 80;
     private static final int BYTES = 7 << 20;
@@ -38,7 +39,9 @@ public final class Parcels implements Function<ExecutorService, String> {
             for (int i = 2; i <= TASKS; i++) {
                 Label before = last;
                 int number = i;
-                last = threads.submit(() -> new Label(new Parcel(number), before.sum + number))
+                last = threads.submit(() -> new Label(
+                                new Parcel(number),
+                                JobSpace.current().submit(() -> before).get().sum + number))
                         .get();
             }
             return first.parcel.content[BYTES - 1] + " " + last.parcel.number + " " + last.sum;
