@@ -29,7 +29,13 @@ final class Deep {
             for (RecordComponent component : value.getClass().getRecordComponents()) {
                 var accessor = component.getAccessor();
                 accessor.setAccessible(true);
-                text.append(text(accessor.invoke(value))).append(' ');
+                Object part = accessor.invoke(value);
+                if (part != null) { // as a record of an earlier release, which hasn't got it
+                    text.append(component.getName())
+                            .append('=')
+                            .append(text(part))
+                            .append(' ');
+                }
             }
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);
