@@ -23,7 +23,7 @@ class BenchAgainstTest {
     @Test
     void bench_againstThePreviousRelease_comparesEachOperation() throws Exception {
         try (Launched run = bench(PreviousRelease.dist())) {
-            int code = run.awaitExit(Duration.ofMinutes(4));
+            int code = run.awaitExit(Launched.LONGEST);
             assertThat(run.out())
                     .as("%s", run.err())
                     .anyMatch(line -> line.matches("take +[0-9.]+ +[0-9.]+ +[0-9.]+ .*met"));

@@ -23,6 +23,9 @@ final class Launched implements AutoCloseable {
     /** What the build has made before these tests, and the launcher runs. */
     static final Path DIST = Path.of("target", "dist").toAbsolutePath();
 
+    /** For a command that works for a minute on a quiet machine: within the limit of all tests, so that a failure has what it said. */
+    static final Duration LONGEST = Duration.ofMinutes(9);
+
     private static final String SHIPPED = DIST.resolve("lib") + File.separator + "*";
     private static final String WITH_TESTS = SHIPPED + File.pathSeparator + DIST.resolveSibling("test-classes");
 

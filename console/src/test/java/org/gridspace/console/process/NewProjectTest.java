@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gridspace new}, and what Maven makes of it. All that the project needs was downloaded for this build. */
 class NewProjectTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration PATIENCE = Launched.LONGEST;
 
     @TempDir
     Path folder;

@@ -43,7 +43,7 @@ class VerifyProcessesTest {
     void leaderKilledAgainAndAgain_nothingIsLostOrTakenTwice_andEverybodyIsServed(TestReporter reporter)
             throws Exception {
         try (Launched run = verify("--rounds", "2", "--clients", "4", "--faults", "kill")) {
-            int code = run.awaitExit(Duration.ofMinutes(4));
+            int code = run.awaitExit(Launched.LONGEST);
             reporter.publishEntry(String.join("\n", run.out()));
             assertThat(run.out()).as("%s", run.err()).contains("Nothing is wrong.");
             assertThat(code).isZero();
@@ -60,7 +60,7 @@ class VerifyProcessesTest {
             throws Exception {
         String previous = PreviousRelease.dist().toString();
         try (Launched run = verify("--rounds", "1", "--clients", "2", "--upgrade-from", previous)) {
-            int code = run.awaitExit(Duration.ofMinutes(4));
+            int code = run.awaitExit(Launched.LONGEST);
             reporter.publishEntry(String.join("\n", run.out()));
             assertThat(run.out()).as("%s", run.err()).contains("Nothing is wrong.");
             assertThat(code).isZero();
