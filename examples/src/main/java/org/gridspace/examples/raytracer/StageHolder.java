@@ -1,29 +1,25 @@
 package org.gridspace.examples.raytracer;
 
 import java.io.IOException;
-import java.util.Map;
-import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stage of the job that this process works for: opened by the first task, used by all. A worker's
  * child serves one job, so one stage is enough; elsewhere the latest is kept. Thread-safe.
  */
 final class StageHolder {
-    /**
-     * Only by the class itself, which guards it. A final field with a map that can't travel is made once in a worker's
-     * process; any other static field gets the master's value back before each task.
-     */
-    private static final Map<Class<?>, Held> LATEST = new WeakHashMap<>();
+    /** Null in the master, so that it keeps what a task has put there: a map would be the master's empty one again before each task. */
+    private static @Nullable Held latest; // guarded by the class
 
     private record Held(SceneSource scene, int roundings, Stage stage) {}
 
     private StageHolder() {}
 
     static synchronized Stage stage(SceneSource scene, int roundings) throws IOException {
-        Held held = LATEST.get(StageHolder.class);
+        Held held = latest;
         if (held == null || !held.scene().equals(scene) || held.roundings() != roundings) {
             held = new Held(scene, roundings, open(scene, roundings));
-            LATEST.put(StageHolder.class, held);
+            latest = held;
         }
         return held.stage();
     }
