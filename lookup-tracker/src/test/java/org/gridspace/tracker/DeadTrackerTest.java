@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -19,6 +17,7 @@ import java.util.logging.Logger;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.testkit.Ports;
 import org.junit.jupiter.api.Test;
 
 /** What a member says and costs while its tracker isn't there. */
@@ -55,10 +54,7 @@ class DeadTrackerTest {
 
     @Test
     void member_noTrackerThere_warnsOnceAndBurnsNothing() throws Exception {
-        TrackerAddress nobody;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(GridNetwork.LOOPBACK))) {
-            nobody = new TrackerAddress(GridNetwork.LOOPBACK, free.getLocalPort());
-        }
+        var nobody = new TrackerAddress(GridNetwork.LOOPBACK, Ports.reserve());
         Recorder recorder = new Recorder();
         Logger root = Logger.getLogger("");
         root.addHandler(recorder);

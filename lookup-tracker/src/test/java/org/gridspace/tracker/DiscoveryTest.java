@@ -18,6 +18,7 @@ import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.testkit.Ports;
 import org.junit.jupiter.api.Test;
 
 class DiscoveryTest {
@@ -84,10 +85,7 @@ class DiscoveryTest {
 
     @Test
     void awaitTracker_unreachable_givesUpInTime() throws Exception {
-        TrackerAddress nobody;
-        try (ServerSocket free = listener()) {
-            nobody = new TrackerAddress(GridNetwork.LOOPBACK, free.getLocalPort());
-        }
+        var nobody = new TrackerAddress(GridNetwork.LOOPBACK, Ports.reserve());
         long start = System.nanoTime();
         try (GridDiscovery discovery = GridDiscovery.open(GridNetwork.loopback(nobody))) {
             assertThat(discovery.awaitTracker(Duration.ofMillis(700))).isFalse();

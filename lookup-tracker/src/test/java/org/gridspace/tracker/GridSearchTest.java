@@ -16,6 +16,7 @@ import org.gridspace.discovery.GridSearch;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.testkit.Ports;
 import org.junit.jupiter.api.Test;
 
 class GridSearchTest {
@@ -97,10 +98,7 @@ class GridSearchTest {
 
     @Test
     void open_trackerThatIsStartedMeanwhile_isFoundWithinOneLimitForAll() throws Exception {
-        int port;
-        try (ServerSocket free = listener()) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.reserve();
         var network = GridNetwork.loopback(new TrackerAddress(GridNetwork.LOOPBACK, port));
         var config = new TrackerConfig(GridNetwork.LOOPBACK, port, 0, null, GridNetwork.PUBLIC_GROUP, false);
         var tracker = CompletableFuture.supplyAsync(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.jini.admin.DestroyAdmin;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.rmi.RemoteException;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import net.jini.lookup.entry.Comment;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.Peer;
+import org.gridspace.testkit.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,10 +79,7 @@ class TrackerAdminTest {
     @Test
     void unicastPort_changed_isWhereItAnswers() throws Exception {
         LookupLocator before = locator(tracker);
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.reserve();
         ((DiscoveryAdmin) admin).setUnicastPort(port);
         assertThat(tracker.address().port()).isEqualTo(port);
         assertThat(registrarAt(tracker)).isEqualTo(registrar);

@@ -18,6 +18,7 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.testkit.Ports;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,12 +36,6 @@ class TrackerRestartTest {
 
     private static TrackerConfig at(int port, Path data) {
         return new TrackerConfig(GridNetwork.LOOPBACK, port, 0, data, List.of(), false);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(GridNetwork.LOOPBACK))) {
-            return socket.getLocalPort();
-        }
     }
 
     /** A tracker in a process of its own that dies with this one. */
@@ -78,7 +73,7 @@ class TrackerRestartTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void member_trackerKilledAndBack_registersAgain(boolean keepsData) throws Exception {
-        int port = freePort();
+        int port = Ports.reserve();
         String data = keepsData ? temp.resolve("data").toString() : "";
         TrackerAddress address = new TrackerAddress(GridNetwork.LOOPBACK, port);
         try (GridMember member = Members.space("render", address);
@@ -133,7 +128,7 @@ class TrackerRestartTest {
 
     @Test
     void member_noTrackerAtStart_registersWhenOneComes() throws Exception {
-        int port = freePort();
+        int port = Ports.reserve();
         try (GridMember member = Members.space("render", new TrackerAddress(GridNetwork.LOOPBACK, port))) {
             assertThat(member.awaitRegistered(Duration.ofMillis(500))).isFalse();
             try (TrackerServer tracker = TrackerServer.start(at(port, null))) {
@@ -145,7 +140,7 @@ class TrackerRestartTest {
 
     @Test
     void tracker_killedWithData_knowsItsMembersAtOnce() throws Exception {
-        int port = freePort();
+        int port = Ports.reserve();
         String data = temp.resolve("data").toString();
         TrackerAddress address = new TrackerAddress(GridNetwork.LOOPBACK, port);
         Child first = new Child(port, data);

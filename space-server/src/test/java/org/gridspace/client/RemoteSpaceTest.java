@@ -9,7 +9,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.rmi.ConnectException;
 import java.rmi.RemoteException;
@@ -32,6 +31,7 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.server.net.Limits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.testkit.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,10 +107,7 @@ class RemoteSpaceTest {
 
     @Test
     void anyOperation_nobodyListens_failsAtOnce() throws Exception {
-        int port;
-        try (var socket = new ServerSocket(0)) {
-            port = socket.getLocalPort();
-        }
+        int port = Ports.reserve();
         var gone = new RemoteSpace(new SpaceAddress("127.0.0.1", port, UUID.randomUUID(), "gone"));
         assertThatThrownBy(() -> gone.write(ANY_JOB, null, 1000)).isInstanceOf(ConnectException.class);
         assertThatThrownBy(() -> gone.take(ANY_JOB, null, Long.MAX_VALUE)).isInstanceOf(ConnectException.class);

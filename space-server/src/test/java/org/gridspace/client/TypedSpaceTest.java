@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +30,7 @@ import org.gridspace.failure.TransactionEnded;
 import org.gridspace.server.net.Limits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.testkit.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -397,10 +397,7 @@ class TypedSpaceTest {
 
     @Test
     void anything_nobodyThere_isUnavailable() throws Exception {
-        int port;
-        try (var socket = new ServerSocket(0)) {
-            port = socket.getLocalPort();
-        }
+        int port = Ports.reserve();
         TypedSpace gone =
                 TypedSpace.of(new RemoteSpace(new SpaceAddress("127.0.0.1", port, UUID.randomUUID(), "gone")));
         assertThatThrownBy(() -> gone.write(open(1), MINUTE)).isInstanceOf(GridUnavailable.class);

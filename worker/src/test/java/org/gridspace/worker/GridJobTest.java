@@ -6,7 +6,6 @@ import static org.gridspace.worker.TestGrid.PATIENCE;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +40,7 @@ import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.task.GridCallable;
+import org.gridspace.testkit.Ports;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -412,10 +412,7 @@ class GridJobTest {
 
     @Test
     void connect_whereNoTrackerIs_isUnavailableWithinSomeSeconds() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.reserve();
         long start = System.nanoTime();
 
         assertThatThrownBy(() -> Grid.connect("jini://127.0.0.1:" + port))

@@ -280,6 +280,7 @@ final class Presence implements Standing, AutoCloseable {
     public void close() {
         led.completeExceptionally(new IllegalStateException("the host has ended"));
         execute(() -> {
+            address = null; // whoever comes after this finds nothing to register
             GridMember present = member;
             member = null;
             if (present != null) {

@@ -35,6 +35,7 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.testkit.Ports;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.junit.jupiter.api.AfterEach;
@@ -153,10 +154,7 @@ class SpaceHostTest {
     /** As after {@code kill -9} and the same command again; the tracker lists the dead one for a while. */
     @Test
     void start_whereADeadSpaceOfThatNameWas_isFree() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(GridNetwork.LOOPBACK))) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.reserve();
         var info = new MemberInfo(
                 MemberInfo.SPACE, "render", new UUID(0, 1), GridNetwork.LOOPBACK + ":" + port, java.util.Map.of());
         try (var dead = org.gridspace.discovery.GridMember.join(network, info, "no proxy");
@@ -218,10 +216,7 @@ class SpaceHostTest {
 
     @Test
     void start_noTracker_servesAndRegistersLater() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(GridNetwork.LOOPBACK))) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.reserve();
         GridNetwork later = GridNetwork.loopback(new TrackerAddress(GridNetwork.LOOPBACK, port));
         try (SpaceHost host = SpaceHost.start(new SpaceHostConfig("render", later, 0, 0))) {
             assertThat(host.awaitRegistered(Duration.ZERO)).isFalse();
@@ -238,10 +233,7 @@ class SpaceHostTest {
     /** Neither is ended, for both may hold entries; and nobody gets one for the other. */
     @Test
     void start_twoOfANameBeforeThereIsATracker_areToldApartWhenItComes() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(GridNetwork.LOOPBACK))) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.reserve();
         var config = new SpaceHostConfig(
                 "render", GridNetwork.loopback(new TrackerAddress(GridNetwork.LOOPBACK, port)), 0, 0);
         try (SpaceHost first = SpaceHost.start(config);

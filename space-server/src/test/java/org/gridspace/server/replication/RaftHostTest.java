@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
+import org.gridspace.testkit.Ports;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,10 +22,7 @@ class RaftHostTest {
 
     @Test
     void open_portThatSomebodyTakesMeanwhile_takesAnotherOne() throws Exception {
-        int free;
-        try (ServerSocket unused = listening()) {
-            free = unused.getLocalPort();
-        }
+        int free = Ports.reserve();
         try (ServerSocket quicker = listening()) {
             var found = new ArrayDeque<>(List.of(quicker.getLocalPort(), free));
             PortChoice ports = (address, preferred) -> found.remove();
