@@ -22,6 +22,7 @@ public final class ClientMain {
             Map.entry("pipelined", new Pipelined()),
             Map.entry("batches", new Batches()),
             Map.entry("calls", new Calls()),
+            Map.entry("localTasks", new LocalTasks()),
             Map.entry("fill", new Fill()),
             Map.entry("read", Keyed.READ),
             Map.entry("take", Keyed.TAKE),

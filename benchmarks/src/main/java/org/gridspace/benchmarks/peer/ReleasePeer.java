@@ -7,6 +7,7 @@ import java.util.List;
 import org.gridspace.benchmarks.client.ClientMain;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.process.Supervised;
+import org.gridspace.child.image.SandboxImage;
 import org.gridspace.server.replication.Durability;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name what it is called
  * @param jars the release's class path
+ * @param image the release's runtime for sandboxes
  * @param data a folder where the space is kept; null: only in memory
  */
 public record ReleasePeer(
-        PeerName name, List<String> jars, @Nullable Path data) implements Peer {
+        PeerName name,
+        List<String> jars,
+        String image,
+        @Nullable Path data) implements Peer {
     private static final String ARCHIVE = "-XX:SharedArchiveFile=";
 
     /** Copies. */
@@ -31,7 +36,9 @@ public record ReleasePeer(
     public Seat start() throws IOException, InterruptedException {
         List<String> classes = new ArrayList<>(List.of(JavaCommand.placeOf(ClientMain.class)));
         classes.addAll(jars);
-        return Servers.joined(name, tracker -> server(tracker), new JavaCommand(options(), classes));
+        List<String> options = new ArrayList<>(options());
+        options.add("-D" + SandboxImage.PROPERTY + "=" + image);
+        return Servers.joined(name, tracker -> server(tracker), new JavaCommand(options, classes));
     }
 
     private List<String> server(String tracker) {

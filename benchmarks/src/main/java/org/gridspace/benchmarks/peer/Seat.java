@@ -51,14 +51,14 @@ public final class Seat implements AutoCloseable {
         return client;
     }
 
-    /** The processor time that the server and its clients have had so far. */
+    /** The processor time that the server and its clients have had so far, with what they have started. */
     public ProcessorTime processorTime() throws IOException {
         List<Long> pids = new ArrayList<>();
         if (server != null) {
             pids.add(server.pid());
         }
         open.forEach(client -> pids.add(client.pid()));
-        return ProcessorTime.of(pids);
+        return ProcessorTime.ofTrees(pids);
     }
 
     /** The bytes in use on the server's heap after a collection. */

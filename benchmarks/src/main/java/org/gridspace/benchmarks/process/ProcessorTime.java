@@ -8,9 +8,10 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The processor time that the threads of some processes have had so far, as Linux counts it: to the nanosecond, where a process's
@@ -27,10 +28,16 @@ public final class ProcessorTime {
 
     /** Of a process and all that it started. */
     public static ProcessorTime ofTree(long pid) throws IOException {
-        LongStream started = ProcessHandle.of(pid).stream()
+        return ofTrees(List.of(pid));
+    }
+
+    /** Of these processes and all that they started. */
+    public static ProcessorTime ofTrees(Collection<Long> pids) throws IOException {
+        Stream<Long> started = pids.stream()
+                .flatMap(pid -> ProcessHandle.of(pid).stream())
                 .flatMap(ProcessHandle::descendants)
-                .mapToLong(ProcessHandle::pid);
-        return of(LongStream.concat(LongStream.of(pid), started).boxed().toList());
+                .map(ProcessHandle::pid);
+        return of(Stream.concat(pids.stream(), started).toList());
     }
 
     /** Of these processes. */

@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.gridspace.benchmarks.order.Figure;
 import org.gridspace.benchmarks.order.Operation;
 import org.gridspace.benchmarks.order.Order;
@@ -23,6 +25,7 @@ import org.gridspace.benchmarks.process.ProcessorTime;
 import org.gridspace.benchmarks.process.TemporaryFolder;
 import org.gridspace.benchmarks.report.ReleaseTable;
 import org.gridspace.benchmarks.report.Results;
+import org.gridspace.child.image.SandboxImage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +34,12 @@ import org.jspecify.annotations.Nullable;
  * to one thread.
  */
 public final class ReleaseRun {
-    private static final List<Operation> KEPT = List.of(Operation.WRITE, Operation.TAKE);
+    private static final List<Line> IN_MEMORY = Stream.concat(
+                    calls("", Operation.values()),
+                    Stream.of(new Line("trivial task, from submit to get", Order.of("localTasks"))))
+            .toList();
+    private static final List<Line> KEPT =
+            calls(", kept on disk", Operation.WRITE, Operation.TAKE).toList();
 
     private final Path other;
     private final int pairs;
@@ -53,6 +61,9 @@ public final class ReleaseRun {
         /** Shows that it works. */
         public static final Effort QUICK = new Effort(800, 800, 1);
     }
+
+    /** A line of the table, and what clients do for it. */
+    private record Line(String text, Order order) {}
 
     /** One of the two in a pair of runs. */
     private record Side(Seat seat, ClientProcess client) {}
@@ -77,8 +88,8 @@ public final class ReleaseRun {
         for (int pair = 1; pair <= pairs; pair++) {
             progress.accept("pair " + pair + " of " + pairs);
             try (TemporaryFolder folder = TemporaryFolder.create("gridspace-bench-against")) {
-                compare(List.of(Operation.values()), "", null);
-                compare(KEPT, ", kept on disk", folder.path());
+                compare(IN_MEMORY, null);
+                compare(KEPT, folder.path());
             } catch (Unavailable e) {
                 throw new IOException(e.getMessage(), e);
             }
@@ -86,31 +97,32 @@ public final class ReleaseRun {
         return ReleaseTable.print(out, results);
     }
 
-    private void compare(List<Operation> operations, String where, @Nullable Path data)
-            throws IOException, InterruptedException, Unavailable {
-        try (Seat now = seat(PeerName.GRIDSPACE, JavaCommand.ownClassPath(), data);
+    private void compare(List<Line> lines, @Nullable Path data) throws IOException, InterruptedException, Unavailable {
+        String ownImage = System.getProperty(SandboxImage.PROPERTY, "");
+        try (Seat now = seat(PeerName.GRIDSPACE, JavaCommand.ownClassPath(), ownImage, data);
                 Seat then = seat(
                         PeerName.OTHER_RELEASE,
                         List.of(other.resolve("lib").resolve("*").toString()),
+                        other.resolve("runtime-image").toString(),
                         data)) {
             List<Side> sides = new ArrayList<>(List.of(new Side(now, now.client()), new Side(then, then.client())));
-            for (Operation operation : operations) {
+            for (Line line : lines) {
                 for (Side side : sides) {
-                    side.client().run(order(operation, effort.warmCalls()));
+                    side.client().run(line.order().with("times", effort.warmCalls()));
                 }
             }
-            Map<Operation, Map<PeerName, Double>> millis = new EnumMap<>(Operation.class);
+            Map<String, Map<PeerName, Double>> millis = new LinkedHashMap<>();
             for (int turn = 0; turn < effort.turns(); turn++) {
-                for (Operation operation : operations) {
+                for (Line line : lines) {
                     for (Side side : sides) {
-                        millis.computeIfAbsent(operation, any -> new EnumMap<>(PeerName.class))
-                                .merge(side.seat().name(), measured(side, operation), Double::sum);
+                        millis.computeIfAbsent(line.text(), any -> new EnumMap<>(PeerName.class))
+                                .merge(side.seat().name(), measured(side, line), Double::sum);
                     }
                 }
                 Collections.reverse(sides);
             }
-            millis.forEach((operation, bySide) -> bySide.forEach((name, sum) -> results.add(
-                    operation.text() + where,
+            millis.forEach((text, bySide) -> bySide.forEach((name, sum) -> results.add(
+                    text,
                     name,
                     Map.of(
                             Figure.PROCESSOR_EACH,
@@ -118,18 +130,19 @@ public final class ReleaseRun {
         }
     }
 
-    private static Seat seat(PeerName name, List<String> jars, @Nullable Path data)
+    private static Seat seat(PeerName name, List<String> jars, String image, @Nullable Path data)
             throws IOException, InterruptedException {
-        return new ReleasePeer(name, jars, data == null ? null : data.resolve(name.name())).start();
+        return new ReleasePeer(name, jars, image, data == null ? null : data.resolve(name.name())).start();
     }
 
-    private double measured(Side side, Operation operation) throws IOException, InterruptedException, Unavailable {
+    private double measured(Side side, Line line) throws IOException, InterruptedException, Unavailable {
         ProcessorTime before = side.seat().processorTime();
-        side.client().run(order(operation, effort.calls()));
+        side.client().run(line.order().with("times", effort.calls()));
         return side.seat().processorTime().millisSince(before);
     }
 
-    private static Order order(Operation operation, int times) {
-        return Order.of("calls").with("operation", operation.ordinal()).with("times", times);
+    private static Stream<Line> calls(String where, Operation... operations) {
+        return Stream.of(operations)
+                .map(each -> new Line(each.text() + where, Order.of("calls").with("operation", each.ordinal())));
     }
 }

@@ -29,6 +29,7 @@ class BenchAgainstTest {
                     .anyMatch(line -> line.matches("take +[0-9.]+ +[0-9.]+ +[0-9.]+ .*met"));
             assertThat(run.out())
                     .anyMatch(line -> line.matches("write, kept on disk +[0-9.]+ +[0-9.]+ +[0-9.]+ .*met"));
+            assertThat(run.out()).anyMatch(line -> line.matches("trivial task, .* +[0-9.]+ .*met"));
             assertThat(code).isZero();
         }
     }

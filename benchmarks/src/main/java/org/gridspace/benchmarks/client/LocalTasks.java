@@ -1,0 +1,36 @@
+package org.gridspace.benchmarks.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import org.gridspace.benchmarks.order.Figure;
+import org.gridspace.benchmarks.order.Order;
+import org.gridspace.grid.Grid;
+import org.jspecify.annotations.Nullable;
+
+/** Submits a trivial task so many {@code times} to a grid of this process's own, which has one worker and ends with it, and waits for the results. Confined to one thread. */
+final class LocalTasks implements Work {
+    private @Nullable ExecutorService executor;
+
+    @Override
+    public Map<Figure, Double> run(Connected to, Order order) throws InterruptedException, ExecutionException {
+        ExecutorService pool = executor;
+        if (pool == null) {
+            pool = Grid.local(1).executor("trivial");
+            executor = pool;
+        }
+        List<Future<Integer>> results = new ArrayList<>();
+        for (int i = 0; i < order.get("times"); i++) {
+            results.add(pool.submit(new Trivial(i)));
+        }
+        for (int i = 0; i < results.size(); i++) {
+            if (results.get(i).get() != 2 * i) {
+                throw new IllegalStateException("task " + i + " has a wrong result");
+            }
+        }
+        return Map.of();
+    }
+}
