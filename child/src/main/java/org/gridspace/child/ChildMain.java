@@ -73,7 +73,9 @@ public final class ChildMain {
         ThreadGroup group = new JobThreads(ending, signs);
         CodeSource own = ChildMain.class.getProtectionDomain().getCodeSource();
         WorkingDirectory.enter();
-        Warmth.preload(own);
+        if (settings.guard() != Guard.NONE) {
+            Warmth.preload(own);
+        }
         TaskHost.install(door);
         FileOutputStream error = new FileOutputStream(FileDescriptor.err);
         CapturedOutput output = new CapturedOutput(printed, settings.outputBytes());

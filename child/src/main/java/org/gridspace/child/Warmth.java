@@ -19,8 +19,8 @@ final class Warmth {
     private Warmth() {}
 
     /**
-     * Loads every class of the runtime. This is more than speed: a class of ours that were loaded with a job's frames
-     * on the stack would be loaded with the job's rights, and fail. So it comes before the guard.
+     * Loads every class of the runtime, before there is a guard: one of ours that were loaded with a job's frames on the stack would be loaded with the job's rights, and
+     * fail.
      */
     static void preload(CodeSource own) throws Exception {
         String path = own.getLocation().toURI().getPath();
