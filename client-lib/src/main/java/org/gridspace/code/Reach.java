@@ -116,8 +116,8 @@ public final class Reach {
     public boolean fromMakers(Map<String, ClassTree> made) {
         int before = statics.size();
         made.forEach((field, owner) -> {
-            Initializer initializer = Initializer.of(owner.node());
-            if (initializer != null && seen.add("making " + field)) {
+            Initializer initializer = seen.add("making " + field) ? Initializer.of(owner.node()) : null;
+            if (initializer != null) {
                 String name = field.substring(owner.name().length() + 1);
                 initializer.instructions(Initializer.making(name)).forEach(each -> scan(each, owner.loader()));
             }
@@ -264,8 +264,8 @@ public final class Reach {
 
     /** Some fields have their values from the class itself, in the sandbox, too. */
     private void initialize(ClassTree tree) {
-        Initializer initializer = Initializer.of(tree.node());
-        if (initializer != null && seen.add("initializing " + tree.name())) {
+        Initializer initializer = seen.add("initializing " + tree.name()) ? Initializer.of(tree.node()) : null;
+        if (initializer != null) {
             initializer.instructions(Initializer.own(tree.node())).forEach(each -> scan(each, tree.loader()));
         }
     }
