@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param newestMillis when the last of them was changed; one that was changed within the same tick of the clock may change again unseen
  */
 public record PlaceState(String text, long bytes, long newestMillis) {
-    /** That of a place now; links are followed. */
+    /** That of a place now; links are followed where they lead to something. */
     public static PlaceState of(Path place) throws IOException {
         var text = new StringBuilder();
         long bytes = 0;
@@ -24,8 +24,11 @@ public record PlaceState(String text, long bytes, long newestMillis) {
         try (Stream<Path> files = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
             for (Iterator<Path> each = files.iterator(); each.hasNext(); ) {
                 Path next = each.next();
-                BasicFileAttributes its = Files.readAttributes(next, BasicFileAttributes.class);
                 text.append('\n').append(next.toAbsolutePath());
+                if (Files.isSymbolicLink(next) && !Files.exists(next)) {
+                    continue;
+                }
+                BasicFileAttributes its = Files.readAttributes(next, BasicFileAttributes.class);
                 if (!its.isDirectory()) {
                     bytes += its.size();
                     text.append(' ')

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import org.gridspace.client.piece.FolderStream;
 import org.gridspace.travel.Secrets;
 
 /** A jar or folder of the program's own, divided: what any worker may have, and what looks like a secret. No state. */
@@ -57,7 +58,7 @@ final class OpenPart {
         if (Files.isDirectory(place)) {
             List<Path> files;
             try (Stream<Path> all = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
-                files = all.skip(1).sorted().toList();
+                files = all.skip(1).filter(FolderStream::hasContent).sorted().toList();
             }
             for (Path file : files) {
                 String name = place.relativize(file).toString();

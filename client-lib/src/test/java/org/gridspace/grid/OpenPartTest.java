@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.gridspace.client.piece.FolderStream;
+import org.gridspace.disk.PlaceState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,5 +71,20 @@ class OpenPartTest {
         Files.setLastModifiedTime(program.resolve("a"), java.nio.file.attribute.FileTime.fromMillis(5_000_000));
 
         assertThat(open(program)).isEqualTo(first);
+    }
+
+    @Test
+    void folder_withASocketAndALinkToNothing_travelsWithoutThem() throws Exception {
+        Files.writeString(folder.resolve("Main.class"), "code");
+        Files.createSymbolicLink(folder.resolve(".#Main.java"), Path.of("an editor's lock"));
+        try (var socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            socket.bind(UnixDomainSocketAddress.of(folder.resolve("socket")));
+            var whole = new ByteArrayOutputStream();
+            FolderStream.write(folder, whole);
+
+            assertThat(files(whole.toByteArray())).containsExactly("Main.class");
+            assertThat(files(open(folder))).containsExactly("Main.class");
+            assertThat(PlaceState.of(folder).bytes()).isEqualTo(4);
+        }
     }
 }

@@ -31,14 +31,18 @@ public final class FolderStream {
     private FolderStream() {}
 
     /**
-     * Writes all that is in a folder.
+     * Writes all files and folders that are in a folder.
      *
      * @throws IOException if that can't be read, links lead in a circle, or there is more than {@link #MOST_FILES} or deeper than {@link #MOST_DEPTH}
      */
     public static void write(Path folder, OutputStream to) throws IOException {
         List<Path> all;
         try (Stream<Path> files = Files.walk(folder, MOST_DEPTH + 1, FileVisitOption.FOLLOW_LINKS)) {
-            all = files.skip(1).limit(MOST_FILES + 1L).sorted().toList();
+            all = files.skip(1)
+                    .filter(FolderStream::hasContent)
+                    .limit(MOST_FILES + 1L)
+                    .sorted()
+                    .toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -60,6 +64,11 @@ public final class FolderStream {
             zip.closeEntry();
         }
         zip.finish();
+    }
+
+    /** Whether it's a file or a folder. A socket, a pipe, a device or a link to nothing has no bytes that could be copied; to open one may take for ever. */
+    public static boolean hasContent(Path place) {
+        return Files.isRegularFile(place) || Files.isDirectory(place);
     }
 
     private static void requireFlat(int depth) throws IOException {
