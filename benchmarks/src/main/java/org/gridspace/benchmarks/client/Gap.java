@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.benchmarks.order.Figure;
 import org.gridspace.benchmarks.order.Order;
 
-/** One thread that writes and takes for {@code millis}, and the longest time that it waited for an answer. */
+/** One thread that writes and takes for {@code millis}, with {@code pauseMillis} between its calls, and the longest time that it waited for an answer. */
 final class Gap implements Work {
     private static final double NANOS_A_MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -13,6 +13,7 @@ final class Gap implements Work {
     public Map<Figure, Double> run(Connected to, Order order) throws Exception {
         long start = System.nanoTime();
         long length = TimeUnit.MILLISECONDS.toNanos(order.get("millis"));
+        long pause = order.settings().getOrDefault("pauseMillis", 0L);
         long longest = 0;
         try (Lane lane = Lane.open(to)) {
             boolean written = false;
@@ -26,6 +27,10 @@ final class Gap implements Work {
                 long now = System.nanoTime();
                 longest = Math.max(longest, now - last);
                 last = now;
+                if (pause > 0) {
+                    TimeUnit.MILLISECONDS.sleep(pause);
+                    last = System.nanoTime();
+                }
             }
         }
         return Map.of(Figure.GAP, longest / NANOS_A_MILLI);

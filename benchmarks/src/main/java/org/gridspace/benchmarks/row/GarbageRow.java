@@ -17,6 +17,9 @@ import org.gridspace.benchmarks.report.Target;
 final class GarbageRow implements Row {
     private static final double MOST_MB = 100;
     private static final double MOST_MILLIS = 50;
+    /** Between the other client's calls: without it, it would take a processor of its own. */
+    private static final long PAUSE_MILLIS = 3;
+
     private static final int PARTS = 10;
     private static final double MB = 1 << 20;
 
@@ -52,7 +55,9 @@ final class GarbageRow implements Row {
         long growth = 0;
         double gap = 0;
         for (int part = 1; part <= PARTS; part++) {
-            other.begin(Order.of("gap").with("millis", TimeUnit.NANOSECONDS.toMillis(nanos / Math.max(1, part - 1))));
+            other.begin(Order.of("gap")
+                    .with("pauseMillis", PAUSE_MILLIS)
+                    .with("millis", TimeUnit.NANOSECONDS.toMillis(nanos / Math.max(1, part - 1))));
             long start = System.nanoTime();
             double sum = replacing
                     .run(Order.of("replace").with("links", links).with("times", times))

@@ -21,7 +21,7 @@ public final class Collector {
 
     private static final long PAUSE_MILLIS = 2;
 
-    /** Nodes and references that are looked at for each node that is changed meanwhile, so that it keeps up. */
+    /** Nodes and references that are looked at for each node that is changed meanwhile, so that it keeps up; a slice at most. */
     private static final int PER_CHANGE = 4;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -255,7 +255,7 @@ public final class Collector {
     /** So many nodes have been changed. */
     public void keepUp(int changes) {
         if (asking() == null) {
-            trace(PER_CHANGE * changes);
+            trace(Math.min(SLICE, PER_CHANGE * changes));
         }
     }
 
