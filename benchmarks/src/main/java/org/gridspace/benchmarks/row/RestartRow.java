@@ -14,7 +14,7 @@ import org.gridspace.server.replication.Durability;
 
 /** How long a space with many entries is away after its process was killed, from the start of the next one. */
 final class RestartRow implements Row {
-    private static final double MOST_MILLIS = 5_000;
+    private static final double MOST_MILLIS = 3_000;
     private static final double NANOS_A_MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
     @Override

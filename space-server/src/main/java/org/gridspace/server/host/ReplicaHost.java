@@ -18,6 +18,7 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.Marks;
 import org.gridspace.server.backup.Beginning;
+import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.net.Limits;
 import org.gridspace.server.net.SpaceServer;
@@ -29,6 +30,7 @@ import org.gridspace.server.replication.RaftHost;
 import org.gridspace.server.replication.RaftHostConfig;
 import org.gridspace.server.replication.RatisLog;
 import org.gridspace.server.replication.Seat;
+import org.gridspace.server.service.Engines;
 import org.gridspace.server.transaction.KeptPlace;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +70,9 @@ final class ReplicaHost implements AutoCloseable {
     static ReplicaHost open(GridNetwork network, GridDiscovery discovery, Keeping keeping) throws IOException {
         RaftHostConfig config =
                 RaftHostConfig.in(keeping.directory(), keeping.durability()).at(network.advertisedHost(), 0);
-        RaftHost raft = RaftHost.open(keeping.acceptsLoss() ? config.acceptingLoss() : config);
+        RaftHost raft = RaftHost.open(
+                keeping.acceptsLoss() ? config.acceptingLoss() : config,
+                image -> Engines.standard(Polling.DEFAULT).restore(image));
         try {
             return new ReplicaHost(network, discovery, keeping, KeptSpaces.in(keeping.directory()), raft);
         } catch (IOException | RuntimeException e) {
@@ -177,6 +181,7 @@ final class ReplicaHost implements AutoCloseable {
                         e);
             }
         }
+        raft.allReopened();
         raft.invitations(new Invitations() {
             @Override
             public RatisLog invited(UUID space) throws IOException {

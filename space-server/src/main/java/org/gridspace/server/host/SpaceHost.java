@@ -97,9 +97,7 @@ public final class SpaceHost implements AutoCloseable {
             Future<Boolean> tracker = seekTracker(discovery);
             ReplicaHost replicas = replicas(config, discovery, closings);
             KeptSpaces.Own own = own(config.name(), replicas, beginning);
-            if (replicas != null && beginning == null) {
-                replicas.raft().lookAhead(own.id()); // meanwhile
-            }
+
             boolean trackerUp = tracker.get();
             if (trackerUp) {
                 NameContest.requireFree(discovery, config.name(), own.id());

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
+import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 
@@ -35,6 +36,11 @@ public interface CommandLog extends AutoCloseable {
          * @throws IOException if it can't be read or isn't one; the state is then what it was
          */
         void restore(InputStream image) throws IOException;
+
+        /** The same with an engine that was made of an image, if this replica's owner has had that done. */
+        default void adopt(SpaceEngine restored) {
+            throw new UnsupportedOperationException("this replica's state is no engine");
+        }
 
         /** Commands can be submitted: everything that could have been acknowledged earlier has been applied. */
         void leads();

@@ -12,6 +12,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -37,6 +38,11 @@ final class Candidacy {
         this.host = host;
         this.group = group;
         this.leader = leader;
+    }
+
+    /** A replica that votes alone, and has just been opened, needn't wait to hear of a leader. */
+    static void standAlone(RaftHost host, HostedGroup group) throws IOException {
+        new Candidacy(host, group, group.division().getPeer()).standOrWait();
     }
 
     /** Asks the others and stands if it is this one's turn. Doesn't wait. */
@@ -96,6 +102,10 @@ final class Candidacy {
         if (1 + given.size() < majority || given.contains(false)) {
             return;
         }
+        standOrWait();
+    }
+
+    private void standOrWait() {
         try {
             boolean stands = stand();
             LOG.log(
@@ -112,7 +122,7 @@ final class Candidacy {
         return host.server()
                 .startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                         .setServerRequest(request(leader.getId(), host.peerId()))
-                        .setLeaderLastEntry(own.toProto())
+                        .setLeaderLastEntry(own == null ? TermIndexProto.getDefaultInstance() : own.toProto())
                         .build())
                 .getServerReply()
                 .getSuccess();

@@ -113,6 +113,9 @@ final class HostedGroup implements RatisLog.Group {
     private synchronized void openHere() {
         try {
             host.openGroup(this);
+            if (isAlone()) {
+                Candidacy.standAlone(host, this);
+            }
         } catch (IOException | RuntimeException e) {
             log.failed(e);
         }
@@ -152,6 +155,12 @@ final class HostedGroup implements RatisLog.Group {
     /** What is kept is used from here on, or was removed. */
     void settleDoubt() {
         doubt = null;
+    }
+
+    /** What was kept here is gone, and so is what was read of it. */
+    void discarded() {
+        found = null;
+        settleDoubt();
     }
 
     /** The space has other members, and this replica is only waiting to be closed. */

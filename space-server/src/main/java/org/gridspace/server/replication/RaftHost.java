@@ -53,7 +53,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
     private final int port;
     private final ProvingRpc.Proofs proofs = new ProvingRpc.Proofs();
     private final Map<UUID, HostedGroup> groups = new ConcurrentHashMap<>();
-    private final Map<UUID, StorageCheck> ahead = new ConcurrentHashMap<>();
+    private final ReadAhead ahead;
     private final Set<UUID> forgotten = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer;
     private final ExecutorService background;
@@ -68,9 +68,11 @@ public final class RaftHost implements AutoCloseable, HostServices {
     private volatile boolean closing;
     private volatile Invitations invitations = Invitations.NONE;
 
-    private RaftHost(RaftHostConfig config, HostDirectory directory, PortChoice ports) throws IOException {
+    private RaftHost(RaftHostConfig config, HostDirectory directory, PortChoice ports, ImageReader reader)
+            throws IOException {
         this.config = config;
         this.directory = directory;
+        this.ahead = new ReadAhead(directory, reader);
         this.port = config.port() != 0 ? config.port() : ports.port(config.address(), directory.port());
         this.properties = RaftSettings.of(config, directory.groups(), port);
         this.parameters = new Parameters();
@@ -105,17 +107,23 @@ public final class RaftHost implements AutoCloseable, HostServices {
      * @throws IOException if another process uses the directory, the port is taken, or the directory is damaged
      */
     public static RaftHost open(RaftHostConfig config) throws IOException {
-        return open(config, PortChoice::free);
+        return open(config, ImageReader.NONE);
     }
 
-    static RaftHost open(RaftHostConfig config, PortChoice ports) throws IOException {
-        return config.port() != 0 ? openOnce(config, ports) : PortChoice.retrying(() -> openOnce(config, ports));
+    /** The same for replicas that adopt engines: what is kept is read meanwhile, for {@link #reopen}, until {@link #allReopened}. */
+    public static RaftHost open(RaftHostConfig config, ImageReader reader) throws IOException {
+        return open(config, PortChoice::free, reader);
     }
 
-    private static RaftHost openOnce(RaftHostConfig config, PortChoice ports) throws IOException {
+    static RaftHost open(RaftHostConfig config, PortChoice ports, ImageReader reader) throws IOException {
+        PortChoice.Opening once = () -> openOnce(config, ports, reader);
+        return config.port() != 0 ? once.open() : PortChoice.retrying(once);
+    }
+
+    private static RaftHost openOnce(RaftHostConfig config, PortChoice ports, ImageReader reader) throws IOException {
         HostDirectory directory = HostDirectory.take(config.directory());
         try {
-            var host = new RaftHost(config, directory, ports);
+            var host = new RaftHost(config, directory, ports, reader);
             host.recognition.requireAlone(host.address(), host.background);
             directory.open(config.address(), host.port, config.durability());
             host.start();
@@ -301,15 +309,9 @@ public final class RaftHost implements AutoCloseable, HostServices {
         return seated(seat, true, null, null);
     }
 
-    /**
-     * Looks at what is kept of a space, which {@link #reopen} then needn't do.
-     *
-     * @throws StorageDamaged if it can't be told what is there
-     */
-    public void lookAhead(UUID space) throws IOException {
-        if (keeps(space)) {
-            ahead.put(space, StorageCheck.of(directory.group(space)));
-        }
+    /** Lets go of what was read ahead in vain. */
+    public void allReopened() {
+        ahead.drop();
     }
 
     /** Keeps a space here that begins with this state, to be opened with {@link #reopen}; what there is of it is removed first. */
@@ -326,9 +328,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
      * @throws StorageDamaged with file and offset if something is missing and nobody else has it
      */
     public RatisLog reopen(Seat seat) throws IOException {
-        StorageCheck known = ahead.remove(seat.space());
-        StorageCheck found = known != null ? known : StorageCheck.of(directory.group(seat.space()));
-        Reopening kept = Reopening.of(directory, seat.space(), found, config.acceptsLoss());
+        Reopening kept = Reopening.of(directory, seat.space(), ahead.take(seat.space()), config.acceptsLoss());
         return seated(seat, true, kept.found(), kept.doubt());
     }
 
@@ -375,7 +375,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
     private void forgetDoubtful(HostedGroup group) throws IOException {
         if (group.doubt() != null) {
             directory.discardDoubtful(group.space());
-            group.settleDoubt();
+            group.discarded();
         }
     }
 

@@ -413,10 +413,19 @@ public final class RatisLog implements CommandLog {
         }
     }
 
-    void restore(SnapshotFile snapshot) throws IOException {
+    void restore(WholeSnapshot snapshot) throws IOException {
         if (closed) {
             return;
+        } else if (snapshot.engine() != null) {
+            replica.adopt(snapshot.engine());
+        } else {
+            read(snapshot.file());
         }
+        snapshots.restored(snapshot.file().bytes());
+        noteLevel();
+    }
+
+    private void read(SnapshotFile snapshot) throws IOException {
         try (InputStream image = snapshot.image()) {
             replica.restore(image);
         } catch (IOException | RuntimeException e) {
@@ -425,12 +434,10 @@ public final class RatisLog implements CommandLog {
                     "its checksum is right, but it isn't a state that this program reads (" + e + ")",
                     SnapshotFile.REMEDY);
         }
-        snapshots.restored(snapshot.bytes());
-        noteLevel();
     }
 
     /** Restores a new replica's state, while Ratis reads the log that follows: what that has applied waits for this thread. */
-    void restoreSoon(SnapshotFile snapshot) {
+    void restoreSoon(WholeSnapshot snapshot) {
         execute(
                 () -> {
                     try {

@@ -21,7 +21,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
+import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.log.CommandLog;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot on disk: a picture of the state after the entry of this term and index. All integers are big-endian.
@@ -100,6 +102,11 @@ record SnapshotFile(Path path, long term, long index) {
 
     /** Reads all of it. */
     void check() throws IOException {
+        check(ImageReader.NONE);
+    }
+
+    /** The same, and has its image read on the way. */
+    WholeSnapshot check(ImageReader reader) throws IOException {
         long size = Files.size(path);
         if (size < HEADER + TRAILER) {
             throw damaged(size, "it ends there; a snapshot has at least " + (HEADER + TRAILER) + " bytes");
@@ -118,7 +125,9 @@ record SnapshotFile(Path path, long term, long index) {
             if (in.readLong() != term || in.readLong() != index) {
                 throw damaged(12, "term and index aren't those of the name");
             }
-            skip(in, size - HEADER - TRAILER);
+            var image = new Bounded(in, size - HEADER - TRAILER);
+            SpaceEngine engine = engineOf(image, reader);
+            skip(in, image.left);
             if (in.readLong() != size - HEADER - TRAILER) {
                 throw damaged(size - TRAILER, "the length isn't that of the image");
             }
@@ -126,6 +135,16 @@ record SnapshotFile(Path path, long term, long index) {
             if (in.readInt() != expected) {
                 throw damaged(size - 4, "the checksum is wrong");
             }
+            return new WholeSnapshot(this, engine);
+        }
+    }
+
+    /** Null if that fails: either the checksum says why, or whoever reads it again learns that. */
+    private static @Nullable SpaceEngine engineOf(InputStream image, ImageReader reader) {
+        try {
+            return reader.read(image);
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            return null;
         }
     }
 
@@ -224,8 +243,9 @@ record SnapshotFile(Path path, long term, long index) {
             if (left <= 0) {
                 return -1;
             }
-            left--;
-            return in.read();
+            int next = in.read();
+            left -= next < 0 ? 0 : 1;
+            return next;
         }
 
         @Override

@@ -30,7 +30,7 @@ final class SnapshotShelf implements StateMachineStorage {
     private final Path directory;
     private volatile @Nullable Picture latest;
     /** One that was found to be whole, and hasn't been used since. */
-    private @Nullable SnapshotFile checked;
+    private @Nullable WholeSnapshot checked;
 
     SnapshotShelf(Path directory) {
         this.directory = directory;
@@ -53,12 +53,11 @@ final class SnapshotShelf implements StateMachineStorage {
     }
 
     /** The newest snapshot in a directory that isn't damaged; null if there is none. Nothing is changed. */
-    static @Nullable SnapshotFile newest(Path directory) throws IOException {
+    static @Nullable WholeSnapshot newest(Path directory, ImageReader reader) throws IOException {
         List<SnapshotFile> found = list(directory);
         for (int i = found.size() - 1; i >= 0; i--) {
             try {
-                found.get(i).check();
-                return found.get(i);
+                return found.get(i).check(reader);
             } catch (StorageDamaged e) {
                 LOG.log(Level.WARNING, "a snapshot is passed over: " + e.getMessage());
             }
@@ -67,23 +66,22 @@ final class SnapshotShelf implements StateMachineStorage {
     }
 
     /** This one is whole: whoever has just looked at it needn't do so again. */
-    synchronized void checked(@Nullable SnapshotFile whole) {
+    synchronized void checked(@Nullable WholeSnapshot whole) {
         checked = whole;
     }
 
     /** The newest snapshot that isn't damaged becomes the latest one; null if there is none. */
-    synchronized @Nullable SnapshotFile load() throws IOException {
+    synchronized @Nullable WholeSnapshot load() throws IOException {
         Files.createDirectories(directory);
         removeUnfinished();
-        SnapshotFile whole = checked;
+        WholeSnapshot known = checked;
         checked = null;
         List<SnapshotFile> found = list(directory);
         for (int i = found.size() - 1; i >= 0; i--) {
             SnapshotFile snapshot = found.get(i);
+            WholeSnapshot whole;
             try {
-                if (!snapshot.equals(whole)) {
-                    snapshot.check();
-                }
+                whole = known != null && known.file().equals(snapshot) ? known : snapshot.check(ImageReader.NONE);
             } catch (StorageDamaged e) {
                 Path aside = snapshot.path().resolveSibling(snapshot.path().getFileName() + ".damaged");
                 Files.move(snapshot.path(), aside, StandardCopyOption.REPLACE_EXISTING);
@@ -93,7 +91,7 @@ final class SnapshotShelf implements StateMachineStorage {
             SnapshotFile.force(snapshot.path());
             FolderForce.force(directory);
             adopt(snapshot);
-            return snapshot;
+            return whole;
         }
         latest = null;
         return null;

@@ -82,16 +82,17 @@ final class SpaceMachine extends BaseStateMachine implements StateMachine.EventA
     /** How a snapshot becomes the replica's state. */
     @FunctionalInterface
     private interface Restoring {
-        void restore(SnapshotFile snapshot) throws IOException;
+        void restore(WholeSnapshot snapshot) throws IOException;
     }
 
     private void restoreLatest(Restoring restoring) throws IOException {
-        SnapshotFile snapshot = shelf.load();
-        if (snapshot == null) {
+        WholeSnapshot whole = shelf.load();
+        if (whole == null) {
             return;
         }
         parts.clear();
-        restoring.restore(snapshot);
+        restoring.restore(whole);
+        SnapshotFile snapshot = whole.file();
         setLastAppliedTermIndex(TermIndex.valueOf(snapshot.term(), snapshot.index()));
         LOG.log(
                 Level.INFO,

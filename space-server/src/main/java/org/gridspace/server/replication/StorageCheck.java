@@ -26,14 +26,16 @@ final class StorageCheck {
     private final Path directory;
     private final Path current;
     private final long term;
+    private final @Nullable WholeSnapshot whole;
     private final @Nullable SnapshotFile snapshot;
     private final LogCheck.Result log;
 
-    private StorageCheck(Path directory) throws IOException {
+    private StorageCheck(Path directory, ImageReader reader) throws IOException {
         this.directory = directory;
         this.current = directory.resolve(CURRENT);
         this.term = term();
-        this.snapshot = SnapshotShelf.newest(directory.resolve("sm"));
+        this.whole = SnapshotShelf.newest(directory.resolve("sm"), reader);
+        this.snapshot = whole == null ? null : whole.file();
         Voters decided = new MembersFile(current).voters();
         if (snapshot != null && decided.hosts().isEmpty()) {
             throw new StorageDamaged(current.resolve(MembersFile.NAME), "the members are missing beside a snapshot");
@@ -49,7 +51,12 @@ final class StorageCheck {
      * @throws StorageDamaged if it can't be told what is there
      */
     static StorageCheck of(Path directory) throws IOException {
-        return new StorageCheck(directory);
+        return of(directory, ImageReader.NONE);
+    }
+
+    /** The same, and has the snapshot's image read on the way. */
+    static StorageCheck of(Path directory, ImageReader reader) throws IOException {
+        return new StorageCheck(directory, reader);
     }
 
     /**
@@ -84,8 +91,8 @@ final class StorageCheck {
 
     /** The newest one that isn't damaged; null if there is none. */
     @Nullable
-    SnapshotFile snapshot() {
-        return snapshot;
+    WholeSnapshot snapshot() {
+        return whole;
     }
 
     /** The last entry. */

@@ -55,12 +55,13 @@ public record StoredSpace(SpaceEngine engine, List<HostPeer> others) {
 
     private static SpaceEngine engine(StorageCheck found) throws IOException {
         long seed = new SecureRandom().nextLong();
-        SnapshotFile snapshot = found.snapshot();
-        if (snapshot == null) {
+        WholeSnapshot whole = found.snapshot();
+        if (whole == null) {
             var engine = new SpaceEngine(seed);
             replay(found, -1, engine);
             return engine;
         }
+        SnapshotFile snapshot = whole.file();
         try (InputStream image = snapshot.image()) {
             SpaceEngine engine = SpaceEngine.restore(image, seed, EngineLimits.DEFAULT, Polling.DEFAULT);
             replay(found, snapshot.index(), engine);

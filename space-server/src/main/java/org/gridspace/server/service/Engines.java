@@ -26,7 +26,8 @@ public record Engines(long hashSeed, EngineLimits limits, Polling polling) {
         return new SpaceEngine(hashSeed, limits, polling);
     }
 
-    SpaceEngine restore(InputStream image) throws IOException {
+    /** One in the state of an image. */
+    public SpaceEngine restore(InputStream image) throws IOException {
         return SpaceEngine.restore(image, hashSeed, limits, polling);
     }
 }

@@ -369,7 +369,12 @@ public final class SpaceService {
 
         @Override
         public void restore(InputStream image) throws IOException {
-            engine = engines.restore(image);
+            adopt(engines.restore(image));
+        }
+
+        @Override
+        public void adopt(SpaceEngine restored) {
+            engine = restored;
             occupancy = new Occupancy(engine);
             onlookers.begin(engine);
         }

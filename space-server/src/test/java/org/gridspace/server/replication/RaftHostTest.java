@@ -26,7 +26,8 @@ class RaftHostTest {
         try (ServerSocket quicker = listening()) {
             var found = new ArrayDeque<>(List.of(quicker.getLocalPort(), free));
             PortChoice ports = (address, preferred) -> found.remove();
-            try (RaftHost host = RaftHost.open(RaftHostConfig.in(directory, Durability.ASYNC), ports)) {
+            try (RaftHost host =
+                    RaftHost.open(RaftHostConfig.in(directory, Durability.ASYNC), ports, ImageReader.NONE)) {
                 assertThat(host.address()).endsWith(":" + free);
             }
         }
