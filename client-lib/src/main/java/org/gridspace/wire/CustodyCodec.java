@@ -18,10 +18,10 @@ final class CustodyCodec {
             out.u8(HAS);
             out.number(has.round());
             writeNodes(has.nodes(), out);
-            out.u8(has.isLast() ? 1 : 0);
+            out.flag(has.isLast());
         } else if (custody instanceof HeapCustody.Pin pin) {
             out.u8(PIN);
-            out.u8(pin.how().ordinal());
+            out.constant(pin.how());
             writeNodes(pin.nodes(), out);
         } else if (custody instanceof HeapCustody.Collect collect) {
             out.u8(COLLECT);
@@ -32,8 +32,8 @@ final class CustodyCodec {
     /** What follows its first byte. */
     static HeapCustody read(int kind, WireReader in) throws WireFormatException {
         return switch (kind) {
-            case HAS -> new HeapCustody.Has(in.number(), readNodes(in), RequestCodec.readFlag(in));
-            case PIN -> new HeapCustody.Pin(in.constant(HeapCustody.Pinning.values(), "pinning"), readNodes(in));
+            case HAS -> new HeapCustody.Has(in.number(), readNodes(in), in.flag());
+            case PIN -> new HeapCustody.Pin(in.constant(HeapCustody.Pinning.values()), readNodes(in));
             case COLLECT -> new HeapCustody.Collect(in.number());
 
             default -> throw new WireFormatException("unknown wait " + kind);

@@ -65,7 +65,7 @@ final class HeapCodec {
         out.number(step.signals().size());
         for (HeapStep.Signal signal : step.signals()) {
             out.u64(signal.node());
-            out.u8(signal.all() ? 1 : 0);
+            out.flag(signal.all());
         }
         writeMonitors(step.releases(), out);
         write(step.then(), out);
@@ -167,7 +167,7 @@ final class HeapCodec {
         int count = in.count(HeapLimits.ITEMS, SIGNAL_BYTES, "signals");
         var signals = new ArrayList<HeapStep.Signal>(count);
         for (int i = 0; i < count; i++) {
-            signals.add(new HeapStep.Signal(in.u64(), RequestCodec.readFlag(in)));
+            signals.add(new HeapStep.Signal(in.u64(), in.flag()));
         }
         return signals;
     }
@@ -195,7 +195,7 @@ final class HeapCodec {
             out.number(await.timeoutMillis());
         } else if (then instanceof HeapStep.Watch watch) {
             out.u8(3);
-            out.u8(watch.changes() ? 1 : 0);
+            out.flag(watch.changes());
             writeTokens(watch.known(), out);
             out.number(watch.timeoutMillis());
         } else if (then instanceof HeapStep.End) {
@@ -211,7 +211,7 @@ final class HeapCodec {
             case 0 -> new HeapStep.Nothing();
             case 1 -> new HeapStep.Enter(in.u64(), in.number());
             case 2 -> new HeapStep.Await(new HeapStep.Monitor(in.u64(), in.number()), in.number());
-            case 3 -> new HeapStep.Watch(RequestCodec.readFlag(in), readTokens(HeapLimits.ITEMS, in), in.number());
+            case 3 -> new HeapStep.Watch(in.flag(), readTokens(HeapLimits.ITEMS, in), in.number());
             case 4 -> new HeapStep.End();
             default -> {
                 if (!hasHolder) {

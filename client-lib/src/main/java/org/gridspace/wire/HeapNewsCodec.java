@@ -31,16 +31,16 @@ final class HeapNewsCodec {
 
     static void write(HeapNews news, WireWriter out) {
         out.number(news.token());
-        out.u8(news.signalled() ? 1 : 0);
+        out.flag(news.signalled());
         out.number(news.epoch());
-        out.u8(news.all() ? 1 : 0);
+        out.flag(news.all());
         out.number(news.nodes().size());
         news.nodes().forEach(node -> write(node, out));
         HeapCodec.writeMonitors(news.recalls(), out);
         HeapRound round = news.round();
         if (round != null) {
             out.number(round.asked());
-            out.u8(round.isThorough() ? 1 : 0);
+            out.flag(round.isThorough());
             out.number(round.lastThorough());
         }
     }
@@ -48,12 +48,12 @@ final class HeapNewsCodec {
     static HeapNews readNews(boolean hasRound, WireReader in) throws WireFormatException {
         return new HeapNews(
                 in.number(),
-                RequestCodec.readFlag(in),
+                in.flag(),
                 in.number(),
-                RequestCodec.readFlag(in),
+                in.flag(),
                 readNodes(in),
                 HeapCodec.readMonitors(in),
-                hasRound ? new HeapRound(in.number(), RequestCodec.readFlag(in), in.number()) : null);
+                hasRound ? new HeapRound(in.number(), in.flag(), in.number()) : null);
     }
 
     private static void write(HeapNews.Node node, WireWriter out) {

@@ -22,13 +22,13 @@ final class HeapParts {
     }
 
     static void writeShape(HeapKind kind, String type, int length, WireWriter out) {
-        out.u8(kind.ordinal());
+        out.constant(kind);
         out.string(type);
         out.number(length);
     }
 
     HeapKind readKind() throws WireFormatException {
-        return in.constant(KINDS, "kind of node");
+        return in.constant(KINDS);
     }
 
     String readType() throws WireFormatException {
@@ -43,7 +43,7 @@ final class HeapParts {
         out.number(parts.size());
         for (HeapPart part : parts) {
             out.number(part.at());
-            out.u8(part.bound() ? 1 : 0);
+            out.flag(part.bound());
             out.bytes(part.bytes());
         }
     }
@@ -54,7 +54,7 @@ final class HeapParts {
         var parts = new ArrayList<HeapPart>(count);
         for (int i = 0; i < count; i++) {
             int at = HeapCodec.place(in);
-            boolean bound = RequestCodec.readFlag(in);
+            boolean bound = in.flag();
             byte[] bytes = in.bytes((int) room, "bytes of nodes");
             room -= bytes.length;
             parts.add(new HeapPart(at, bytes, bound));

@@ -160,7 +160,7 @@ final class InsightCodec {
                 filter.tests(),
                 (test, to) -> {
                     to.string(test.field());
-                    to.u8(test.comparison().ordinal());
+                    to.constant(test.comparison());
                     to.bytes(test.value());
                 },
                 out);
@@ -244,7 +244,7 @@ final class InsightCodec {
         out.number(row.writtenMillis());
         out.number(row.expiresMillis());
         Row.Hold hold = row.hold();
-        out.u8(hold.keeping().ordinal());
+        out.constant(hold.keeping());
         if (hold.keeping() != Row.Keeping.FREE) {
             out.number(hold.transaction());
             out.number(hold.client());
@@ -300,7 +300,7 @@ final class InsightCodec {
 
     private static void demand(Answer.Demand demand, WireWriter out) {
         out.string(demand.field());
-        out.u8(demand.comparison().ordinal());
+        out.constant(demand.comparison());
         cell(demand.value(), out);
     }
 
@@ -449,10 +449,10 @@ final class InsightCodec {
     }
 
     private static void flag(boolean flag, WireWriter out) {
-        out.u8(flag ? 1 : 0);
+        out.flag(flag);
     }
 
     private static boolean flag(WireReader in) throws WireFormatException {
-        return RequestCodec.readFlag(in);
+        return in.flag();
     }
 }

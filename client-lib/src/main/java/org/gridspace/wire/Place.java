@@ -21,13 +21,13 @@ public record Place(String host, int port, boolean leads) {
     void write(WireWriter out) {
         out.string(host);
         out.u16(port);
-        out.u8(leads ? 1 : 0);
+        out.flag(leads);
     }
 
     static Place read(WireReader in) throws WireFormatException {
         String host = in.string(MAX_HOST_CHARS, "a host");
         int port = in.u16();
-        boolean leads = RequestCodec.readFlag(in);
+        boolean leads = in.flag();
         if (host.isEmpty() || port == 0) {
             throw new WireFormatException("a place without host or port");
         }

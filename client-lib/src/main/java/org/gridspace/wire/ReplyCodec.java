@@ -101,20 +101,18 @@ public final class ReplyCodec {
             case Opcode.WRITTEN_BATCH -> readWrittenBatch(sequence, in);
             case Opcode.FOUND_BATCH -> new Reply.FoundBatch(sequence, readFound(in));
             case Opcode.CONTENTS_PAGE ->
-                new Reply.ContentsPage(sequence, in.number(), in.number(), RequestCodec.readFlag(in), readFound(in));
+                new Reply.ContentsPage(sequence, in.number(), in.number(), in.flag(), readFound(in));
             case Opcode.REGISTERED -> new Reply.Registered(sequence, in.number(), in.number(), in.number());
             case Opcode.INHERITED ->
-                new Reply.Inherited(sequence, RequestCodec.readNumbers(in, WireLimits.REGISTRATIONS, "registrations"));
+                new Reply.Inherited(sequence, in.numbers(WireLimits.REGISTRATIONS, "registrations"));
             case Opcode.EVENT -> readEvent(sequence, in);
             case Opcode.BEGUN -> new Reply.Begun(sequence, in.number(), in.number());
             case Opcode.COMMITTED ->
-                new Reply.Committed(
-                        sequence, RequestCodec.readNumbers(in, RequestLimits.BATCH_ENTRIES, "entries of a commit"));
+                new Reply.Committed(sequence, in.numbers(RequestLimits.BATCH_ENTRIES, "entries of a commit"));
             case Opcode.ENLISTED -> new Reply.Enlisted(sequence, in.number());
-            case Opcode.STATE_IS -> new Reply.StateIs(sequence, in.constant(STATES, "state of a transaction"));
-            case Opcode.SETTLED ->
-                new Reply.Settled(sequence, in.constant(STATES, "state of a transaction"), RequestCodec.readFlag(in));
-            case Opcode.LOCK_GRANTED -> new Reply.LockGranted(sequence, in.number(), RequestCodec.readFlag(in));
+            case Opcode.STATE_IS -> new Reply.StateIs(sequence, in.constant(STATES));
+            case Opcode.SETTLED -> new Reply.Settled(sequence, in.constant(STATES), in.flag());
+            case Opcode.LOCK_GRANTED -> new Reply.LockGranted(sequence, in.number(), in.flag());
             case Opcode.SYNCED -> new Reply.Synced(sequence, HeapNewsCodec.readNews(false, in));
             case Opcode.ROUND_SYNCED -> new Reply.Synced(sequence, HeapNewsCodec.readNews(true, in));
             case Opcode.HEAP_READ -> new Reply.HeapRead(sequence, HeapNewsCodec.readStretch(in));
@@ -165,12 +163,7 @@ public final class ReplyCodec {
 
     private static Reply readEvent(long sequence, WireReader in) throws WireFormatException {
         return new Reply.Event(
-                sequence,
-                in.number(),
-                in.number(),
-                in.number(),
-                RequestCodec.readFlag(in),
-                RequestCodec.readFlag(in) ? readFoundEntry(in) : null);
+                sequence, in.number(), in.number(), in.number(), in.flag(), in.flag() ? readFoundEntry(in) : null);
     }
 
     private static Reply readPlaces(long sequence, WireReader in) throws WireFormatException {
@@ -328,7 +321,7 @@ public final class ReplyCodec {
             begin(Opcode.CONTENTS_PAGE, reply);
             out.number(reply.contents());
             out.number(reply.leaseMillis());
-            out.u8(reply.last() ? 1 : 0);
+            out.flag(reply.last());
             entries(reply.entries());
             return out;
         }
@@ -348,7 +341,7 @@ public final class ReplyCodec {
             out.number(reply.number());
             out.number(reply.registration());
             out.number(reply.sequenceNumber());
-            out.u8(reply.visibility() ? 1 : 0);
+            out.flag(reply.visibility());
             out.u8(reply.entry() == null ? 0 : 1);
             if (reply.entry() != null) {
                 entry(reply.entry());
@@ -422,22 +415,15 @@ public final class ReplyCodec {
         @Override
         public WireWriter committed(Reply.Committed reply) {
             begin(Opcode.COMMITTED, reply);
-            numbers(reply.entryIds());
+            out.numbers(reply.entryIds());
             return out;
         }
 
         @Override
         public WireWriter inherited(Reply.Inherited reply) {
             begin(Opcode.INHERITED, reply);
-            numbers(reply.registrations());
+            out.numbers(reply.registrations());
             return out;
-        }
-
-        private void numbers(long[] numbers) {
-            out.number(numbers.length);
-            for (long number : numbers) {
-                out.number(number);
-            }
         }
 
         @Override
@@ -450,15 +436,15 @@ public final class ReplyCodec {
         @Override
         public WireWriter stateIs(Reply.StateIs reply) {
             begin(Opcode.STATE_IS, reply);
-            out.u8(reply.state().ordinal());
+            out.constant(reply.state());
             return out;
         }
 
         @Override
         public WireWriter settled(Reply.Settled reply) {
             begin(Opcode.SETTLED, reply);
-            out.u8(reply.state().ordinal());
-            out.u8(reply.complete() ? 1 : 0);
+            out.constant(reply.state());
+            out.flag(reply.complete());
             return out;
         }
 
@@ -466,7 +452,7 @@ public final class ReplyCodec {
         public WireWriter lockGranted(Reply.LockGranted reply) {
             begin(Opcode.LOCK_GRANTED, reply);
             out.number(reply.token());
-            out.u8(reply.signalled() ? 1 : 0);
+            out.flag(reply.signalled());
             return out;
         }
 

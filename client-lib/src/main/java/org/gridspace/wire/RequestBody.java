@@ -31,7 +31,7 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
         out.number(template.conditions().size());
         for (Condition condition : template.conditions()) {
             out.number(condition.field());
-            out.u8(condition.comparison().ordinal());
+            out.constant(condition.comparison());
             out.bytes(condition.value());
         }
     }
@@ -78,10 +78,7 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
     public WireWriter acknowledge(Request.Acknowledge request) {
         begin(Opcode.ACKNOWLEDGE, request);
         out.number(request.floor());
-        out.number(request.above().length);
-        for (long sequence : request.above()) {
-            out.number(sequence);
-        }
+        out.numbers(request.above());
         return out;
     }
 
@@ -125,7 +122,7 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
     @Override
     public WireWriter cutShort(Request.CutShort request) {
         begin(Opcode.CUT_SHORT, request);
-        out.u8(request.waits() ? 1 : 0);
+        out.flag(request.waits());
         out.number(request.number());
         return out;
     }
@@ -147,7 +144,7 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
     @Override
     public WireWriter match(Request.Match request) {
         begin(Opcode.MATCH, request);
-        out.u8(request.kind().ordinal());
+        out.constant(request.kind());
         out.number(request.transaction());
         template(request.template());
         out.number(request.timeoutMillis());
@@ -165,7 +162,7 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
     @Override
     public WireWriter renewLease(Request.RenewLease request) {
         begin(Opcode.RENEW_LEASE, request);
-        out.u8(request.kind().ordinal());
+        out.constant(request.kind());
         out.number(request.id());
         out.number(request.leaseMillis());
         return out;
@@ -174,7 +171,7 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
     @Override
     public WireWriter cancelLease(Request.CancelLease request) {
         begin(Opcode.CANCEL_LEASE, request);
-        out.u8(request.kind().ordinal());
+        out.constant(request.kind());
         out.number(request.id());
         return out;
     }
@@ -221,7 +218,7 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
     public WireWriter register(Request.Register request) {
         begin(Opcode.REGISTER, request);
         out.number(request.transaction());
-        out.u8(request.kind().ordinal());
+        out.constant(request.kind());
         templates(request.templates());
         out.number(request.leaseMillis());
         return out;
@@ -297,7 +294,7 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
     public WireWriter settle(Request.Settle request) {
         begin(Opcode.SETTLE, request);
         out.number(request.transaction());
-        out.u8(request.commit() ? 1 : 0);
+        out.flag(request.commit());
         out.number(request.waitMillis());
         return out;
     }
@@ -334,7 +331,7 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
         out.string(request.lock());
         out.number(request.token());
         out.string(request.condition());
-        out.u8(request.all() ? 1 : 0);
+        out.flag(request.all());
         return out;
     }
 

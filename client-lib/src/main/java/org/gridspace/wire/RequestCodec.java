@@ -95,15 +95,13 @@ public final class RequestCodec {
             case Opcode.DESCRIBE_TYPE -> new Request.DescribeType(sequence, readTypeId(in));
             case Opcode.TAKE_CENSUS -> new Request.TakeCensus(sequence);
             case Opcode.INTRODUCE -> new Request.Introduce(sequence, readClientName(in));
-            case Opcode.CUT_SHORT -> new Request.CutShort(sequence, readFlag(in), in.number());
+            case Opcode.CUT_SHORT -> new Request.CutShort(sequence, in.flag(), in.number());
             case Opcode.ASK -> new Request.Ask(sequence, InsightCodec.readQuestion(in));
             case Opcode.WRITE -> new Request.Write(sequence, in.number(), readEntry(in));
             case Opcode.MATCH -> readMatch(sequence, in);
             case Opcode.WITHDRAW -> new Request.Withdraw(sequence, in.number());
-            case Opcode.RENEW_LEASE ->
-                new Request.RenewLease(sequence, in.constant(LEASES, "kind of lease"), in.number(), in.number());
-            case Opcode.CANCEL_LEASE ->
-                new Request.CancelLease(sequence, in.constant(LEASES, "kind of lease"), in.number());
+            case Opcode.RENEW_LEASE -> new Request.RenewLease(sequence, in.constant(LEASES), in.number(), in.number());
+            case Opcode.CANCEL_LEASE -> new Request.CancelLease(sequence, in.constant(LEASES), in.number());
             case Opcode.WRITE_BATCH -> new Request.WriteBatch(sequence, in.number(), readEntries(in));
             case Opcode.TAKE_BATCH ->
                 new Request.TakeBatch(sequence, in.number(), readTemplates(in), in.number(), in.number());
@@ -117,10 +115,9 @@ public final class RequestCodec {
             case Opcode.ENLIST -> new Request.Enlist(sequence, in.number(), in.u64(), readMarshalled(in));
             case Opcode.JOIN -> new Request.Join(sequence, in.number(), in.u64(), readMarshalled(in));
             case Opcode.GET_STATE -> new Request.GetState(sequence, in.number());
-            case Opcode.SETTLE -> new Request.Settle(sequence, in.number(), readFlag(in), in.number());
+            case Opcode.SETTLE -> new Request.Settle(sequence, in.number(), in.flag(), in.number());
             case Opcode.REGISTER ->
-                new Request.Register(
-                        sequence, in.number(), in.constant(EVENTS, "kind of event"), readTemplates(in), in.number());
+                new Request.Register(sequence, in.number(), in.constant(EVENTS), readTemplates(in), in.number());
             case Opcode.DELIVER_DIRECTLY ->
                 new Request.DeliverDirectly(sequence, in.number(), readListener(in), readListener(in));
             case Opcode.INHERIT_REGISTRATIONS ->
@@ -131,7 +128,7 @@ public final class RequestCodec {
             case Opcode.AWAIT_SIGNAL ->
                 new Request.AwaitSignal(sequence, readLockName(in), in.number(), readLockName(in), in.number());
             case Opcode.SIGNAL ->
-                new Request.Signal(sequence, readLockName(in), in.number(), readLockName(in), readFlag(in));
+                new Request.Signal(sequence, readLockName(in), in.number(), readLockName(in), in.flag());
             case Opcode.GUARDED -> readGuarded(sequence, in);
             default -> HeapCodec.read(opcode, sequence, in);
         };
@@ -187,16 +184,7 @@ public final class RequestCodec {
     }
 
     private static long[] readAbove(WireReader in) throws WireFormatException {
-        return readNumbers(in, WireLimits.ACKNOWLEDGED, "acknowledged requests");
-    }
-
-    /** Numbers, each as long as it needs. */
-    static long[] readNumbers(WireReader in, int max, String what) throws WireFormatException {
-        long[] numbers = new long[in.count(max, 1, what)];
-        for (int i = 0; i < numbers.length; i++) {
-            numbers[i] = in.number();
-        }
-        return numbers;
+        return in.numbers(WireLimits.ACKNOWLEDGED, "acknowledged requests");
     }
 
     static int readTypeId(WireReader in) throws WireFormatException {
@@ -211,20 +199,12 @@ public final class RequestCodec {
         return in.bytes(WireLimits.MARSHALLED_BYTES, "bytes of a serialized object");
     }
 
-    static boolean readFlag(WireReader in) throws WireFormatException {
-        int flag = in.u8();
-        if (flag > 1) {
-            throw new WireFormatException("neither yes nor no: " + flag);
-        }
-        return flag == 1;
-    }
-
     private static NewEntry readEntry(WireReader in) throws WireFormatException {
         return new NewEntry(readTypeId(in), readFields(in), in.number());
     }
 
     private static Request.Match readMatch(long sequence, WireReader in) throws WireFormatException {
-        MatchKind kind = in.constant(MATCHES, "kind of match");
+        MatchKind kind = in.constant(MATCHES);
         long transaction = in.number();
         return new Request.Match(sequence, kind, transaction, readTemplate(in), in.number(), in.number());
     }
@@ -247,7 +227,7 @@ public final class RequestCodec {
         var conditions = new Condition[count];
         for (int i = 0; i < count; i++) {
             int field = in.number(EntryType.MAX_FIELDS, "a field's place");
-            conditions[i] = new Condition(field, in.constant(COMPARISONS, "comparison"), readFields(in));
+            conditions[i] = new Condition(field, in.constant(COMPARISONS), readFields(in));
         }
         return new Template(typeId, fields, List.of(conditions));
     }

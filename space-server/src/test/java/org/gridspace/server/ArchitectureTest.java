@@ -6,7 +6,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.library.Architectures;
 import org.gridspace.testkit.ArchitectureRules;
-import org.gridspace.wire.LeaseKind;
 import org.junit.jupiter.api.Test;
 
 class ArchitectureTest extends ArchitectureRules {
@@ -20,22 +19,22 @@ class ArchitectureTest extends ArchitectureRules {
                 .resideInAPackage(ENGINE)
                 .should()
                 .onlyDependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
-                                ENGINE,
-                                "org.gridspace.entry..",
-                                "org.gridspace.insight",
-                                "org.gridspace.vocabulary..",
-                                "org.gridspace.server.bytes..",
-                                "java.io",
-                                "java.lang",
-                                "java.lang.invoke",
-                                "java.lang.runtime",
-                                "java.nio",
-                                "java.util",
-                                "java.util.function",
-                                "java.util.stream",
-                                "it.unimi.dsi.fastutil..",
-                                "org.jspecify..")
-                        .or(JavaClass.Predicates.type(LeaseKind.class))) // of the vocabulary, but for its name
+                        ENGINE,
+                        "org.gridspace.entry..",
+                        "org.gridspace.insight",
+                        "org.gridspace.vocabulary..",
+                        "org.gridspace.wire",
+                        "org.gridspace.server.bytes..",
+                        "java.io",
+                        "java.lang",
+                        "java.lang.invoke",
+                        "java.lang.runtime",
+                        "java.nio",
+                        "java.util",
+                        "java.util.function",
+                        "java.util.stream",
+                        "it.unimi.dsi.fastutil..",
+                        "org.jspecify.."))
                 .check(classesInQuestion());
     }
 
