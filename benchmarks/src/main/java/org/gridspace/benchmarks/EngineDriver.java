@@ -15,6 +15,7 @@ import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,19 +54,19 @@ final class EngineDriver {
     }
 
     void write(byte[] fields) {
-        apply(new Command.Write(next(), 0, new NewEntry(type, fields, FOREVER)));
+        apply(next().asks(n -> new Request.Write(n, 0, new NewEntry(type, fields, FOREVER))));
     }
 
     /** Registers for entries with that key. */
     void register(long key) {
         var templates = List.of(new Template(type, template(key)));
-        apply(new Command.Register(next(), 0, EventKind.WRITTEN, templates, FOREVER));
+        apply(next().asks(n -> new Request.Register(n, 0, EventKind.WRITTEN, templates, FOREVER)));
     }
 
     /** Takes the entry with that key, 0 for no transaction, waiting at most {@code timeoutMillis}. */
     Outcome take(long transaction, long key, long timeoutMillis) {
         var template = new Template(type, template(key));
-        return apply(new Command.Match(next(), MatchKind.TAKE, transaction, template, timeoutMillis, 0));
+        return apply(next().asks(n -> new Request.Match(n, MatchKind.TAKE, transaction, template, timeoutMillis, 0)));
     }
 
     /** Takes the entry with that key, which is there. */
@@ -74,7 +75,7 @@ final class EngineDriver {
     }
 
     long begin() {
-        return ((Outcome.Begun) apply(new Command.Begin(next(), 0, FOREVER))).transaction();
+        return ((Outcome.Begun) apply(next().asks(n -> new Request.Begin(n, 0, FOREVER)))).transaction();
     }
 
     /** The engine, or the one that has replaced it. */
@@ -93,9 +94,9 @@ final class EngineDriver {
             var open = new ServiceCommand.OpenSession(new SessionId(2, i), FOREVER);
             long number = ((Outcome.SessionOpened) apply(open)).session();
             for (int at = 1; at < receipts; at += 2) {
-                var begin = new Command.Begin(new Command.Origin(number, at), 0, FOREVER);
+                var begin = new Command.Origin(number, at).asks(n -> new Request.Begin(n, 0, FOREVER));
                 long begun = ((Outcome.Begun) apply(begin)).transaction();
-                apply(new Command.Abort(new Command.Origin(number, at + 1), begun));
+                apply(new Command.Origin(number, at + 1).asks(n -> new Request.Abort(n, begun)));
             }
         }
     }

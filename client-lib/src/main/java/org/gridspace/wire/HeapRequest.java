@@ -5,15 +5,15 @@ import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
 
-/** About objects that processes share. Begins the session's lease anew, whatever comes of it. */
-public sealed interface HeapRequest extends Request {
+/** About objects that processes share. */
+public sealed interface HeapRequest extends Operation {
     @Override
     default int since() {
         return 2;
     }
 
-    /** Does a step in a heap. Answer, maybe much later: {@link Reply.Synced}, also if it is withdrawn. */
-    record Sync(long sequence, HeapStep step) implements HeapRequest {
+    /** Does a step in a heap. Answer, maybe much later: {@link Reply.Synced}, also if it is withdrawn. Repeated, it has the same token, and the news as of then. */
+    record Sync(long sequence, HeapStep step) implements HeapRequest, Finding, Waiting, Holding {
         /** From which version on steps may have holders. */
         public static final int HOLDERS_SINCE = 3;
 
@@ -27,12 +27,25 @@ public sealed interface HeapRequest extends Request {
             return version < since() ? new Sync(sequence, step.of(0)) : this;
         }
 
-        /** Whether it may wait for something. */
-        public boolean mayWait() {
+        @Override
+        public long timeoutMillis() {
             HeapStep.Wait then = step.then();
-            return then instanceof HeapStep.Enter enter && enter.timeoutMillis() > 0
-                    || then instanceof HeapStep.Await
-                    || then instanceof HeapStep.Watch watch && watch.timeoutMillis() > 0;
+            if (then instanceof HeapStep.Enter enter) {
+                return enter.timeoutMillis();
+            } else if (then instanceof HeapStep.Await await) {
+                return await.timeoutMillis();
+            }
+            return then instanceof HeapStep.Watch watch ? watch.timeoutMillis() : 0;
+        }
+
+        @Override
+        public boolean mayWait() {
+            return timeoutMillis() > 0 || outlivesWithdrawal();
+        }
+
+        /** Whether it does anything that it must not do twice, even if nothing is granted to it. */
+        public boolean hasEffect() {
+            return step.hasEffect() || !step.releases().isEmpty();
         }
 
         /** Whether a thread may have to wait for others to go on: not for news only. */
@@ -40,32 +53,32 @@ public sealed interface HeapRequest extends Request {
             return mayWait() && !(step.then() instanceof HeapStep.Watch);
         }
 
-        /** Whether it has done something for good before it waits. */
+        @Override
         public boolean actsBeforeItWaits() {
             return mayWait() && step.hasEffect();
         }
 
-        /** Whether it waits for a monitor that it had, withdrawn or not. */
-        public boolean wantsBack() {
+        @Override
+        public boolean outlivesWithdrawal() {
             return step.then() instanceof HeapStep.Await;
         }
 
-        /** The same for whoever has waited for so long already. */
+        @Override
         public Sync after(long waitedMillis) {
             return new Sync(sequence, step.after(waitedMillis));
         }
 
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.sync(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.heaps().sync(this, context);
         }
     }
 
     /** Reads a stretch of a large node. Answer: {@link Reply.HeapRead}. */
-    record ReadHeap(long sequence, HeapReading reading) implements HeapRequest {
+    record ReadHeap(long sequence, HeapReading reading) implements HeapRequest, Anew {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.readHeap(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.heaps().readHeap(this, context);
         }
     }
 
@@ -77,10 +90,10 @@ public sealed interface HeapRequest extends Request {
      * @param proposed a random number for a new one
      * @param leaseMillis how long the heap stays at least from now on
      */
-    record FindHeap(long sequence, String name, HeapId proposed, long leaseMillis) implements HeapRequest {
+    record FindHeap(long sequence, String name, HeapId proposed, long leaseMillis) implements HeapRequest, Anew {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.findHeap(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.heaps().findHeap(this, context);
         }
     }
 }

@@ -9,13 +9,21 @@ import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Operation.Anew;
+import org.gridspace.wire.Operation.Finding;
+import org.gridspace.wire.Operation.Guardable;
+import org.gridspace.wire.Operation.Holding;
+import org.gridspace.wire.Operation.Once;
+import org.gridspace.wire.Operation.Taking;
+import org.gridspace.wire.Operation.Under;
+import org.gridspace.wire.Operation.Waiting;
 
 /**
  * What a client asks. Times are durations in milliseconds, {@link Long#MAX_VALUE} for ever; numbers are never negative. A
- * sequence number is chosen by the client, 1 or more, and never used twice in a session: the reply carries it, and a request
- * that changes something has the same outcome when it is repeated under the same number.
+ * transaction of 0 is none, and of several templates one must match. A sequence number is chosen by the client, 1 or more, and never
+ * used twice in a session: the reply carries it.
  */
-public sealed interface Request permits Request.Renewing, Request.NotRenewing, HeapRequest, PieceRequest {
+public sealed interface Request permits Request.Plain, Operation, PieceRequest {
     /** The request's number in its session. */
     long sequence();
 
@@ -27,11 +35,31 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
         return WireLimits.OLDEST_VERSION;
     }
 
-    /** Begins the session's lease anew, whatever comes of it: who gets the answer knows that the session lives. */
-    sealed interface Renewing extends Request {}
+    /** Whether it begins the session's lease anew, whatever comes of it: who gets the answer knows that the session lives. */
+    default boolean renews() {
+        return false;
+    }
 
-    /** May leave the session's lease as it is. */
-    sealed interface NotRenewing extends Request {}
+    /** Whether what it finds is then the client's for good. */
+    default boolean takesForGood() {
+        return false;
+    }
+
+    /** What is asked, guarded or not. */
+    default Request asked() {
+        return this;
+    }
+
+    /** About a session as a whole, about types, or a look into the space: done twice, it is as good as done once. */
+    sealed interface Plain extends Request {}
+
+    /** One of these that renews. */
+    sealed interface Renewing extends Plain {
+        @Override
+        default boolean renews() {
+            return true;
+        }
+    }
 
     /** Opens a session and attaches this connection to it. Answer: {@link Reply.SessionOpened}. */
     record OpenSession(long sequence, long idHigh, long idLow, long leaseMillis) implements Renewing {
@@ -53,7 +81,7 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
     }
 
     /** The client leaves and has everything it took. Answer: {@link Reply.Done}. */
-    record CloseSession(long sequence) implements NotRenewing {
+    record CloseSession(long sequence) implements Plain {
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.closeSession(this);
@@ -61,7 +89,7 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
     }
 
     /** The client leaves, and nobody has what it took and didn't acknowledge: that goes back. Answer: {@link Reply.Done}. */
-    record AbandonSession(long sequence) implements NotRenewing {
+    record AbandonSession(long sequence) implements Plain {
         @Override
         public int since() {
             return 2;
@@ -88,7 +116,7 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
      * @param floor every request up to this number is finished for the client
      * @param above finished requests beyond the floor
      */
-    record Acknowledge(long sequence, long floor, long[] above) implements NotRenewing {
+    record Acknowledge(long sequence, long floor, long[] above) implements Plain {
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.acknowledge(this);
@@ -100,9 +128,7 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
      * value that it has in the entry taken under a transaction of this session. It ends with that transaction, too. Answer: {@link
      * Reply.Done}.
      *
-     * @param sequence which request
      * @param idHigh the upper half of the scoped session's name: random bits that the client chose
-     * @param idLow the lower half
      * @param leaseMillis the scoped session's lease
      * @param transaction a transaction of this session that has taken one entry
      * @param field the field's name
@@ -116,15 +142,15 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
             long transaction,
             String field,
             long longestLeaseMillis)
-            implements Renewing {
+            implements Once {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.openScope(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.sessions().openScope(this, context);
         }
     }
 
     /** Makes a type known. Answer: {@link Reply.TypeDefined}. */
-    record DefineType(long sequence, EntryType type) implements NotRenewing {
+    record DefineType(long sequence, EntryType type) implements Plain {
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.defineType(this);
@@ -132,7 +158,7 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
     }
 
     /** Asks for the type behind a number. Answer: {@link Reply.TypeIs}. */
-    record DescribeType(long sequence, int typeId) implements NotRenewing {
+    record DescribeType(long sequence, int typeId) implements Plain {
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.describeType(this);
@@ -140,7 +166,7 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
     }
 
     /** Asks how many visible entries of each type there are. Answer: {@link Reply.Census}. */
-    record TakeCensus(long sequence) implements NotRenewing {
+    record TakeCensus(long sequence) implements Plain {
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.takeCensus(this);
@@ -148,7 +174,7 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
     }
 
     /** Says what the client calls itself, for people who look into the space. Answer: {@link Reply.Done}. */
-    record Introduce(long sequence, String name) implements NotRenewing {
+    record Introduce(long sequence, String name) implements Plain {
         @Override
         public int since() {
             return 2;
@@ -161,7 +187,7 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
     }
 
     /** Looks into the space, and changes nothing. Answer: {@link Reply.Told}. */
-    record Ask(long sequence, Question question) implements NotRenewing {
+    record Ask(long sequence, Question question) implements Plain {
         @Override
         public int since() {
             return 2;
@@ -177,7 +203,7 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
      * Ends what another client has begun, as if its time were up: a request that waits, by its number in {@link org.gridspace.insight.Answer.Wait}, or a
      * transaction. Answer: {@link Reply.Done}.
      */
-    record CutShort(long sequence, boolean waits, long number) implements NotRenewing {
+    record CutShort(long sequence, boolean waits, long number) implements Plain {
         @Override
         public int since() {
             return 2;
@@ -190,68 +216,74 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
     }
 
     /** Writes an entry, {@code transaction} 0 for none. Answer: {@link Reply.Written}. */
-    record Write(long sequence, long transaction, NewEntry entry) implements Renewing {
+    record Write(long sequence, long transaction, NewEntry entry) implements Once, Under, Guardable {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.write(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.entries().write(this, context);
         }
     }
 
     /**
      * Reads or takes. Answer, maybe much later: {@link Reply.Found}, {@link Reply.NothingFound} or {@link Reply.Withdrawn}.
      *
-     * @param sequence which request
      * @param kind what is wanted
-     * @param transaction under which transaction, 0 for none
      * @param template what must match
-     * @param timeoutMillis how long to wait at most
      * @param holdMillis 0, or: take under a new transaction with a lease this long
      */
     record Match(
             long sequence, MatchKind kind, long transaction, Template template, long timeoutMillis, long holdMillis)
-            implements Renewing {
+            implements Finding, Waiting, Taking, Under, Guardable {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.match(this);
+        public Match after(long waitedMillis) {
+            return new Match(sequence, kind, transaction, template, left(waitedMillis), holdMillis);
+        }
+
+        @Override
+        public boolean takesForGood() {
+            return kind.takes() && holdMillis == 0;
+        }
+
+        @Override
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.entries().match(this, context);
         }
     }
 
     /** Withdraws a match that waits. Answer: {@link Reply.Done}, also when the match had already ended. */
-    record Withdraw(long sequence, long matchSequence) implements Renewing {
+    record Withdraw(long sequence, long matchSequence) implements Anew {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.withdraw(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.sessions().withdraw(this, context);
         }
     }
 
     /** Renews a lease, from now. Answer: {@link Reply.Granted}. */
-    record RenewLease(long sequence, LeaseKind kind, long id, long leaseMillis) implements Renewing {
+    record RenewLease(long sequence, LeaseKind kind, long id, long leaseMillis) implements Anew, Guardable {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.renewLease(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.leases().renewLease(this, context);
         }
     }
 
     /** Ends a lease, and with it what it is about. Answer: {@link Reply.Done}. */
-    record CancelLease(long sequence, LeaseKind kind, long id) implements Renewing {
+    record CancelLease(long sequence, LeaseKind kind, long id) implements Once, Guardable {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.cancelLease(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.leases().cancelLease(this, context);
         }
     }
 
     /**
      * Writes entries, all or none, {@code transaction} 0 for none. Answer: {@link Reply.WrittenBatch}.
      */
-    record WriteBatch(long sequence, long transaction, List<NewEntry> entries) implements Renewing {
-        /** Copies the list. */
+    record WriteBatch(long sequence, long transaction, List<NewEntry> entries) implements Once, Under, Guardable {
         public WriteBatch {
             entries = List.copyOf(entries);
         }
 
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.writeBatch(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.entries().writeBatch(this, context);
         }
     }
 
@@ -259,135 +291,132 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
      * Takes entries that match any of the templates, waiting for the first one. Answer, maybe much later: {@link Reply.FoundBatch} with at
      * least one, {@link Reply.NothingFound} or {@link Reply.Withdrawn}.
      *
-     * @param sequence which request
-     * @param transaction under which transaction, 0 for none
-     * @param templates what must match: one of these
-     * @param timeoutMillis how long to wait at most
      * @param maxEntries how many at most; a reply has no more than fit into a frame
      */
     record TakeBatch(long sequence, long transaction, List<Template> templates, long timeoutMillis, long maxEntries)
-            implements Renewing {
-        /** Copies the list. */
+            implements Finding, Waiting, Taking, Under, Guardable {
         public TakeBatch {
             templates = List.copyOf(templates);
         }
 
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.takeBatch(this);
+        public TakeBatch after(long waitedMillis) {
+            return new TakeBatch(sequence, transaction, templates, left(waitedMillis), maxEntries);
+        }
+
+        @Override
+        public boolean takesForGood() {
+            return true;
+        }
+
+        @Override
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.entries().takeBatch(this, context);
         }
     }
 
     /**
      * Opens a match set. Answer: {@link Reply.ContentsPage} with the first entries.
      *
-     * @param sequence which request
      * @param transaction under which transaction, 0 for none: what is read is then locked for it
-     * @param templates what must match: one of these
      * @param leaseMillis how long the match set stays
      * @param maxEntries how many entries it has at most
      * @param count how many the first page has at most
      */
     record OpenContents(
             long sequence, long transaction, List<Template> templates, long leaseMillis, long maxEntries, int count)
-            implements Renewing {
-        /** Copies the list. */
+            implements Finding, Under {
         public OpenContents {
             templates = List.copyOf(templates);
         }
 
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.openContents(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.grants().openContents(this, context);
         }
     }
 
     /**
      * Reads on in a match set. The same page may be asked for again. Answer: {@link Reply.ContentsPage}.
      *
-     * @param sequence which request
      * @param contents the match set
      * @param afterEntryId the last entry that the client has of it, 0 for none
      * @param count how many entries at most
      */
-    record ReadContents(long sequence, long contents, long afterEntryId, int count) implements Renewing {
+    record ReadContents(long sequence, long contents, long afterEntryId, int count) implements Anew {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.readContents(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.grants().readContents(this, context);
         }
     }
 
     /**
      * Begins a transaction. Answer: {@link Reply.Begun}.
      *
-     * @param sequence which request
      * @param transaction 0: it is this session's own, ends with it, and the space gives it a number; otherwise a random number of
      *     2^40 or more that the client has chosen: whoever knows it may use the transaction, in any session
      * @param leaseMillis how long it lasts at most unless renewed
      */
-    record Begin(long sequence, long transaction, long leaseMillis) implements Renewing {
+    record Begin(long sequence, long transaction, long leaseMillis) implements Once {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.begin(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.transactions().begin(this, context);
         }
     }
 
     /** Writes the last entries of a transaction and commits it. Answer: {@link Reply.Committed}. */
-    record Commit(long sequence, long transaction, List<NewEntry> lastWrites) implements Renewing {
-        /** Copies the list. */
+    record Commit(long sequence, long transaction, List<NewEntry> lastWrites) implements Once, Guardable {
         public Commit {
             lastWrites = List.copyOf(lastWrites);
         }
 
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.commit(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.transactions().commit(this, context);
         }
     }
 
     /** Aborts a transaction. Answer: {@link Reply.Done}. */
-    record Abort(long sequence, long transaction) implements Renewing {
+    record Abort(long sequence, long transaction) implements Once {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.abort(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.transactions().abort(this, context);
         }
     }
 
     /**
      * Names another manager's transaction in this space, which joins it first if it hasn't. Answer: {@link Reply.Enlisted}.
      *
-     * @param sequence which request
      * @param transaction a random number of 2^40 or more: what it is called here, unless it has a number already
      * @param id its number with its manager
      * @param manager the manager's proxy, serialized, at most {@link WireLimits#MARSHALLED_BYTES}
      */
-    record Enlist(long sequence, long transaction, long id, byte[] manager) implements Renewing {
+    record Enlist(long sequence, long transaction, long id, byte[] manager) implements Anew {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.enlist(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.transactions().enlist(this, context);
         }
     }
 
     /**
      * A stranger takes part in a transaction of this space. Answer: {@link Reply.Done}.
      *
-     * @param sequence which request
      * @param transaction which one
      * @param crashCount what the participant says of itself; any number
      * @param participant its proxy, serialized, at most {@link WireLimits#MARSHALLED_BYTES}
      */
-    record Join(long sequence, long transaction, long crashCount, byte[] participant) implements Renewing {
+    record Join(long sequence, long transaction, long crashCount, byte[] participant) implements Once {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.join(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.transactions().join(this, context);
         }
     }
 
     /** Asks how far a transaction of this space is. Answer: {@link Reply.StateIs}. */
-    record GetState(long sequence, long transaction) implements Renewing {
+    record GetState(long sequence, long transaction) implements Anew {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.getState(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.transactions().getState(this, context);
         }
     }
 
@@ -395,32 +424,28 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
      * Commits or aborts a transaction of this space, with all who take part in it. Answer: {@link Reply.Settled}, once all of them know, at
      * the latest after that time.
      */
-    record Settle(long sequence, long transaction, boolean commit, long waitMillis) implements Renewing {
+    record Settle(long sequence, long transaction, boolean commit, long waitMillis) implements Once, Guardable {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.settle(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.transactions().settle(this, context);
         }
     }
 
     /**
      * Registers for events, which come as {@link Reply.Event} on the connection of this session. Answer: {@link Reply.Registered}.
      *
-     * @param sequence which request
-     * @param transaction under which transaction, 0 for none
      * @param kind what of
-     * @param templates what must match: one of these
      * @param leaseMillis how long the registration stays
      */
     record Register(long sequence, long transaction, EventKind kind, List<Template> templates, long leaseMillis)
-            implements Renewing {
-        /** Copies the list. */
+            implements Once, Under {
         public Register {
             templates = List.copyOf(templates);
         }
 
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.register(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.grants().register(this, context);
         }
     }
 
@@ -428,15 +453,21 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
      * The space may call the listener of a registration itself, once this session has ended. Answer: {@link Reply.Done}; refused by a
      * space that was not told to do such a thing.
      *
-     * @param sequence which request
      * @param registration a registration of this session
+     * @param peer the client's address, which the space fills in: it doesn't travel
      * @param listener the listener's stub, serialized; at most {@link WireLimits#LISTENER_BYTES}
      * @param handback the {@code MarshalledObject} to hand back, serialized; empty for none
      */
-    record DeliverDirectly(long sequence, long registration, byte[] listener, byte[] handback) implements Renewing {
+    record DeliverDirectly(long sequence, long registration, String peer, byte[] listener, byte[] handback)
+            implements Once {
+        /** As a client says it. */
+        public DeliverDirectly(long sequence, long registration, byte[] listener, byte[] handback) {
+            this(sequence, registration, "", listener, handback);
+        }
+
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.deliverDirectly(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.grants().deliverDirectly(this, context);
         }
     }
 
@@ -444,20 +475,18 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
      * Makes this session have the registrations of an earlier one, be that open or not, unless they end with a transaction. Their events that haven't arrived come again,
      * as this session's. Answer: {@link Reply.Inherited}.
      *
-     * @param sequence which request
      * @param idHigh the first half of the earlier session's name
-     * @param idLow the other half
      * @param eventsArrived the earlier session's events up to this number have arrived; 0 if none have
      */
-    record InheritRegistrations(long sequence, long idHigh, long idLow, long eventsArrived) implements Renewing {
+    record InheritRegistrations(long sequence, long idHigh, long idLow, long eventsArrived) implements Once {
         @Override
         public int since() {
             return 2;
         }
 
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.inheritRegistrations(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.grants().inheritRegistrations(this, context);
         }
     }
 
@@ -467,7 +496,7 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
      * @param sequence 0: it needs no number
      * @param upTo a number of {@link Reply.Event#number}
      */
-    record AcknowledgeEvents(long sequence, long upTo) implements NotRenewing {
+    record AcknowledgeEvents(long sequence, long upTo) implements Plain {
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.acknowledgeEvents(this);
@@ -477,22 +506,25 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
     /**
      * Wants a lock, for this session. Answer, maybe much later: {@link Reply.LockGranted}, {@link Reply.NothingFound} or {@link Reply.Withdrawn}.
      *
-     * @param sequence which request
      * @param lock the lock's name, 1 to {@link RequestLimits#LOCK_NAME} characters
-     * @param timeoutMillis how long to wait at most
      */
-    record AcquireLock(long sequence, String lock, long timeoutMillis) implements Renewing {
+    record AcquireLock(long sequence, String lock, long timeoutMillis) implements Once, Waiting, Holding {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.acquireLock(this);
+        public AcquireLock after(long waitedMillis) {
+            return new AcquireLock(sequence, lock, left(waitedMillis));
+        }
+
+        @Override
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.locks().acquireLock(this, context);
         }
     }
 
     /** Gives a lock back. Answer: {@link Reply.Done}. */
-    record ReleaseLock(long sequence, String lock, long token) implements Renewing {
+    record ReleaseLock(long sequence, String lock, long token) implements Once {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.releaseLock(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.locks().releaseLock(this, context);
         }
     }
 
@@ -500,25 +532,33 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
      * Gives a lock back, waits for a signal, and wants the lock again. When it is withdrawn it no longer waits for the signal. Answer, maybe much
      * later: {@link Reply.LockGranted} with a new token.
      *
-     * @param sequence which request
-     * @param lock the lock's name
      * @param token the token under which this session holds it
      * @param condition the condition's name, 1 to {@link RequestLimits#LOCK_NAME} characters
      * @param timeoutMillis how long to wait for the signal at most, 1 or more
      */
     record AwaitSignal(long sequence, String lock, long token, String condition, long timeoutMillis)
-            implements Renewing {
+            implements Once, Waiting {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.awaitSignal(this);
+        public AwaitSignal after(long waitedMillis) {
+            return new AwaitSignal(sequence, lock, token, condition, Math.max(1, left(waitedMillis)));
+        }
+
+        @Override
+        public boolean outlivesWithdrawal() {
+            return true;
+        }
+
+        @Override
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.locks().awaitSignal(this, context);
         }
     }
 
     /** Lets one or all who wait for a condition want the lock again, which this session holds. Answer: {@link Reply.Done}. */
-    record Signal(long sequence, String lock, long token, String condition, boolean all) implements Renewing {
+    record Signal(long sequence, String lock, long token, String condition, boolean all) implements Once {
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.signal(this);
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.locks().signal(this, context);
         }
     }
 
@@ -530,11 +570,9 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
      * these holds. Answer: that of the request.
      *
      * @param guards 1 to {@link RequestLimits#GUARDS}
-     * @param request one of {@link Write}, {@link WriteBatch}, {@link Match}, {@link TakeBatch}, {@link Commit}, {@link Settle}, {@link
-     *     RenewLease}, {@link CancelLease}
+     * @param request one that is {@link Guardable}
      */
-    record Guarded(List<Guard> guards, Request request) implements Renewing {
-        /** Copies the list. */
+    record Guarded(List<Guard> guards, Request request) implements Anew {
         public Guarded {
             guards = List.copyOf(guards);
         }
@@ -550,8 +588,13 @@ public sealed interface Request permits Request.Renewing, Request.NotRenewing, H
         }
 
         @Override
-        public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.guarded(this);
+        public Request asked() {
+            return request;
+        }
+
+        @Override
+        public <C, R> R accept(Families<C, R> families, C context) {
+            return families.guards().guarded(this, context);
         }
     }
 }

@@ -1,7 +1,10 @@
 package org.gridspace.wire;
 
-/** Does something with each kind of request: one method a message. */
+/** Does something with each kind of request: one method a message that is no operation. */
 public interface RequestVisitor<R> {
+    /** These have {@link Families} of their own. */
+    R operation(Operation request);
+
     R openSession(Request.OpenSession request);
 
     R attachSession(Request.AttachSession request);
@@ -13,8 +16,6 @@ public interface RequestVisitor<R> {
     R renewSession(Request.RenewSession request);
 
     R acknowledge(Request.Acknowledge request);
-
-    R openScope(Request.OpenScope request);
 
     R defineType(Request.DefineType request);
 
@@ -28,61 +29,7 @@ public interface RequestVisitor<R> {
 
     R cutShort(Request.CutShort request);
 
-    R write(Request.Write request);
-
-    R match(Request.Match request);
-
-    R withdraw(Request.Withdraw request);
-
-    R renewLease(Request.RenewLease request);
-
-    R cancelLease(Request.CancelLease request);
-
-    R writeBatch(Request.WriteBatch request);
-
-    R takeBatch(Request.TakeBatch request);
-
-    R openContents(Request.OpenContents request);
-
-    R readContents(Request.ReadContents request);
-
-    R begin(Request.Begin request);
-
-    R commit(Request.Commit request);
-
-    R abort(Request.Abort request);
-
-    R enlist(Request.Enlist request);
-
-    R join(Request.Join request);
-
-    R getState(Request.GetState request);
-
-    R settle(Request.Settle request);
-
-    R register(Request.Register request);
-
     R acknowledgeEvents(Request.AcknowledgeEvents request);
-
-    R deliverDirectly(Request.DeliverDirectly request);
-
-    R inheritRegistrations(Request.InheritRegistrations request);
-
-    R acquireLock(Request.AcquireLock request);
-
-    R releaseLock(Request.ReleaseLock request);
-
-    R awaitSignal(Request.AwaitSignal request);
-
-    R signal(Request.Signal request);
-
-    R guarded(Request.Guarded request);
-
-    R sync(HeapRequest.Sync request);
-
-    R readHeap(HeapRequest.ReadHeap request);
-
-    R findHeap(HeapRequest.FindHeap request);
 
     R findPieces(PieceRequest.Find request);
 

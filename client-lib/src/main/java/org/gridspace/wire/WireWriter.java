@@ -27,6 +27,13 @@ public final class WireWriter extends ByteWriter {
         seek(start + length);
     }
 
+    /** Begins a message. */
+    WireWriter begin(int opcode, long sequence) {
+        u8(opcode);
+        number(sequence);
+        return this;
+    }
+
     /** Writes a number that isn't negative, in 1 to 9 bytes. */
     @Override
     public void number(long value) {

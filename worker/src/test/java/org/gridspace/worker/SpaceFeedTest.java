@@ -26,6 +26,7 @@ import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.server.service.Standing;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.junit.jupiter.api.AfterEach;
@@ -91,7 +92,8 @@ class SpaceFeedTest {
         @Override
         public void submit(Command command, long nowMillis, Receiver receiver) {
             if (full
-                    && command instanceof Command.Match match
+                    && command instanceof Command.OfSession asked
+                    && asked.request() instanceof Request.Match match
                     && match.holdMillis() > 0
                     && taken.getAndIncrement() > 0) {
                 receiver.applied(new Outcome.Refused(Refusal.LIMIT, "full"), nowMillis);

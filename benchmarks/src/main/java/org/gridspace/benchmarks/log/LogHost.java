@@ -19,6 +19,7 @@ import org.gridspace.server.replication.RaftHostConfig;
 import org.gridspace.server.replication.RatisLog;
 import org.gridspace.server.replication.Seat;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.wire.Request;
 
 /**
  * Main class of a host process. Arguments: its folder; how many logs it founds; and who keeps them, too: identity and address of each.
@@ -79,7 +80,7 @@ public final class LogHost {
     private static void write(RatisLog log, CountDownLatch left) {
         long number = WARM_UP - left.getCount() + 1;
         var entry = new NewEntry(1, new byte[FIELD_BYTES], Long.MAX_VALUE);
-        log.submit(new Command.Write(new Command.Origin(1, number), 0, entry), number, (outcome, now) -> {
+        log.submit(new Command.Origin(1, number).asks(n -> new Request.Write(n, 0, entry)), number, (outcome, now) -> {
             left.countDown();
             if (left.getCount() > 0) {
                 write(log, left);

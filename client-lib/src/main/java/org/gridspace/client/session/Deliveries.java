@@ -78,7 +78,7 @@ final class Deliveries {
                 } else if (request != null) { // otherwise a repeated request was answered twice
                     if (session.isOn(from)) {
                         requests.confirmed(request);
-                        if (request.renews()) {
+                        if (request.request.renews()) {
                             session.renewedBy(request);
                         }
                     }

@@ -82,7 +82,7 @@ final class OpenRequests {
     List<Long> matches() {
         List<Long> matches = new ArrayList<>();
         pending.forEach((sequence, request) -> {
-            if (request.isMatch()) {
+            if (request.mayWait()) {
                 matches.add(sequence);
             }
         });

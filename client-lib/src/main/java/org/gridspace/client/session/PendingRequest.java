@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.failure.SessionLost;
 import org.gridspace.vocabulary.Moment;
-import org.gridspace.wire.HeapRequest;
+import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
 
 /** A request that has no outcome yet. Guarded by its session's lock. */
@@ -47,41 +47,24 @@ final class PendingRequest {
     }
 
     /** Whether it may wait for an entry, a lock, or something about shared objects. */
-    boolean isMatch() {
-        Request asked = asked();
-        return asked instanceof Request.Match
-                || asked instanceof Request.TakeBatch
-                || asked instanceof Request.AcquireLock
-                || asked instanceof Request.AwaitSignal
-                || asked instanceof HeapRequest.Sync sync && sync.mayWait();
+    boolean mayWait() {
+        return request.asked() instanceof Operation.Waiting waiting && waiting.mayWait();
     }
 
-    /** Whether it has done something for good before it waits: when its session ends meanwhile, that stays. */
     boolean actsBeforeItWaits() {
-        return asked() instanceof HeapRequest.Sync sync && sync.actsBeforeItWaits();
+        return request.asked() instanceof Operation.Waiting waiting && waiting.actsBeforeItWaits();
     }
 
-    /** Whether others may wait for what the session has by it: a lock, the monitor of a shared object, or a claim there. */
-    boolean isHold() {
-        Request asked = asked();
-        return asked instanceof Request.AcquireLock || asked instanceof HeapRequest.Sync;
-    }
-
-    /** Whether what it finds is then the client's for good. */
-    boolean isTake() {
-        Request asked = asked();
-        return asked instanceof Request.TakeBatch
-                || asked instanceof Request.Match match && match.kind().takes() && match.holdMillis() == 0;
-    }
-
-    /** Whether it ends with the session only: having waited for a signal it wants its lock again, withdrawn or not. */
     boolean outlivesWithdrawal() {
-        return request instanceof Request.AwaitSignal || request instanceof HeapRequest.Sync sync && sync.wantsBack();
+        return request.asked() instanceof Operation.Waiting waiting && waiting.outlivesWithdrawal();
     }
 
-    /** Whether it begins the session's lease anew in any case. */
-    boolean renews() {
-        return request instanceof Request.Renewing || request instanceof HeapRequest;
+    boolean isHold() {
+        return request.asked() instanceof Operation.Holding;
+    }
+
+    boolean isTake() {
+        return request.asked().takesForGood();
     }
 
     /**
@@ -95,53 +78,13 @@ final class PendingRequest {
         return isNoted ? sent : sent.minus(leaseNanos / 4);
     }
 
-    /** What is asked, guarded or not. */
-    private Request asked() {
-        return request instanceof Request.Guarded guarded ? guarded.request() : request;
-    }
-
-    /** The request as it is repeated: a match has already waited for some of its time. */
+    /** The request as it is repeated: one that waits has done so for some of its time already. */
     Request again(long nowNanos) {
-        long waited = TimeUnit.NANOSECONDS.toMillis(nowNanos - createdNanos);
-        if (request instanceof Request.Guarded guarded) {
-            return new Request.Guarded(guarded.guards(), again(guarded.request(), waited));
-        } else if (request instanceof Request.AcquireLock acquire) {
-            return new Request.AcquireLock(acquire.sequence(), acquire.lock(), left(acquire.timeoutMillis(), waited));
-        } else if (request instanceof Request.AwaitSignal await) {
-            return new Request.AwaitSignal(
-                    await.sequence(),
-                    await.lock(),
-                    await.token(),
-                    await.condition(),
-                    Math.max(1, left(await.timeoutMillis(), waited)));
-        } else if (request instanceof HeapRequest.Sync sync) {
-            return sync.after(waited);
+        if (!(request.asked() instanceof Operation.Waiting waiting)) {
+            return request;
         }
-        return again(request, waited);
-    }
-
-    private static Request again(Request request, long waited) {
-        if (request instanceof Request.Match match) {
-            return new Request.Match(
-                    match.sequence(),
-                    match.kind(),
-                    match.transaction(),
-                    match.template(),
-                    left(match.timeoutMillis(), waited),
-                    match.holdMillis());
-        } else if (request instanceof Request.TakeBatch batch) {
-            return new Request.TakeBatch(
-                    batch.sequence(),
-                    batch.transaction(),
-                    batch.templates(),
-                    left(batch.timeoutMillis(), waited),
-                    batch.maxEntries());
-        }
-        return request;
-    }
-
-    private static long left(long timeoutMillis, long waited) {
-        return timeoutMillis == Long.MAX_VALUE ? timeoutMillis : Math.max(0, timeoutMillis - waited);
+        Request rest = waiting.after(TimeUnit.NANOSECONDS.toMillis(nowNanos - createdNanos));
+        return request instanceof Request.Guarded guarded ? new Request.Guarded(guarded.guards(), rest) : rest;
     }
 
     /**
@@ -166,7 +109,7 @@ final class PendingRequest {
     /** What it is, for messages: nothing of an entry's content. */
     @Override
     public String toString() {
-        Request asked = asked();
+        Request asked = request.asked();
         String kind = asked instanceof Request.Match match
                 ? match.kind().name().toLowerCase(Locale.ROOT)
                 : asked.getClass().getSimpleName().toLowerCase(Locale.ROOT);

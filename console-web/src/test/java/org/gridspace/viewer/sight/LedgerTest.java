@@ -24,6 +24,7 @@ import org.gridspace.viewer.NothingNoted;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,14 +93,15 @@ class LedgerTest {
     }
 
     private void write(int type, long leaseMillis) {
-        apply(new Command.Write(new Command.Origin(session, ++sequence), 0, new NewEntry(type, FIELDS, leaseMillis)));
+        apply(new Command.Origin(session, ++sequence)
+                .asks(n -> new Request.Write(n, 0, new NewEntry(type, FIELDS, leaseMillis))));
         written++;
     }
 
     private void take(int type) {
         var template = new Template(type, PackedFields.pack(new byte[1][]));
         var origin = new Command.Origin(session, ++sequence);
-        Outcome outcome = apply(new Command.Match(origin, MatchKind.TAKE, 0, template, 0, 0));
+        Outcome outcome = apply(origin.asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, 0, 0)));
         taken += outcome instanceof Outcome.Found ? 1 : 0;
     }
 
@@ -107,7 +109,9 @@ class LedgerTest {
     private void read(int type) {
         var template = new Template(type, PackedFields.pack(new byte[1][]));
         var origin = new Command.Origin(session, ++sequence);
-        Outcome outcome = replicas.get(leader).engine.ask(new Command.Match(origin, MatchKind.READ, 0, template, 0, 0));
+        Outcome outcome = replicas.get(leader)
+                .engine
+                .ask(origin.asks(n -> new Request.Match(n, MatchKind.READ, 0, template, 0, 0)));
         read += outcome instanceof Outcome.Found ? 1 : 0;
     }
 

@@ -21,6 +21,7 @@ import org.gridspace.viewer.NothingNoted;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /** A space's engine, and beside it what is in there: noted from what requests were answered, without looking inside. */
@@ -94,8 +95,8 @@ final class KnownSpace extends NothingNoted {
         if (transaction != 0) {
             transactions.get(transaction).written.add(known);
         }
-        Outcome outcome =
-                apply(new Command.Write(origin(), transaction, new NewEntry(type, PackedFields.pack(values), FOREVER)));
+        Outcome outcome = apply(origin().asks(n ->
+                new Request.Write(n, transaction, new NewEntry(type, PackedFields.pack(values), FOREVER))));
         if (((Outcome.Written) outcome).entryId() != id) {
             throw new IllegalStateException("another number than expected");
         }
@@ -106,7 +107,7 @@ final class KnownSpace extends NothingNoted {
         Command.Origin origin = origin();
         takes.put(origin.sequence(), kind.takes());
         under.put(origin.sequence(), transaction);
-        return asked(origin, apply(new Command.Match(origin, kind, transaction, template, timeout, 0)));
+        return asked(origin, apply(origin.asks(n -> new Request.Match(n, kind, transaction, template, timeout, 0))));
     }
 
     /** Takes one entry that matches any of these. */
@@ -114,7 +115,7 @@ final class KnownSpace extends NothingNoted {
         Command.Origin origin = origin();
         takes.put(origin.sequence(), true);
         under.put(origin.sequence(), 0L);
-        return asked(origin, apply(new Command.TakeBatch(origin, 0, templates, FOREVER, 1)));
+        return asked(origin, apply(origin.asks(n -> new Request.TakeBatch(n, 0, templates, FOREVER, 1))));
     }
 
     private long asked(Command.Origin origin, Outcome outcome) {
@@ -154,7 +155,7 @@ final class KnownSpace extends NothingNoted {
     }
 
     long begin(long leaseMillis) {
-        long id = ((Outcome.Begun) apply(new Command.Begin(origin(), 0, leaseMillis))).transaction();
+        long id = ((Outcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 0, leaseMillis)))).transaction();
         transactions.put(id, new Undecided(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), now + leaseMillis));
         return id;
     }
@@ -174,8 +175,8 @@ final class KnownSpace extends NothingNoted {
         forget(transaction, commits);
         apply(
                 commits
-                        ? new Command.Commit(origin(), transaction, List.of())
-                        : new Command.Abort(origin(), transaction));
+                        ? origin().asks(n -> new Request.Commit(n, transaction, List.of()))
+                        : origin().asks(n -> new Request.Abort(n, transaction)));
     }
 
     private void forget(long transaction, boolean commits) {
@@ -201,7 +202,7 @@ final class KnownSpace extends NothingNoted {
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .ifPresent(request -> {
-                    apply(new Command.Withdraw(origin(), request));
+                    apply(origin().asks(n -> new Request.Withdraw(n, request)));
                     waits.remove(request);
                 });
     }

@@ -2,7 +2,6 @@ package org.gridspace.server.engine;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.entries.Checks;
 import org.gridspace.server.engine.entries.Contents;
 import org.gridspace.server.engine.session.NamedLock;
@@ -15,6 +14,9 @@ import org.gridspace.server.engine.work.Heaps;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.HeapRequest;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 
 /**
  * How much a space keeps, and whether a request would add to that: for who decides, before a request is logged, whether there is room for it. Changes
@@ -74,25 +76,26 @@ public final class Occupancy {
     }
 
     /** Whether a take or read is answered at once, and nothing is kept of it: there is a match that everybody may have. */
-    public boolean finds(Command.OfSession request) {
-        if (request instanceof Command.Match match) {
+    public boolean finds(Operation request) {
+        if (request instanceof Request.Match match) {
             return finds(List.of(match.template()), match.kind().takes());
         }
-        return request instanceof Command.TakeBatch take && finds(take.templates(), true);
+        return request instanceof Request.TakeBatch take && finds(take.templates(), true);
     }
 
     /** Whether a step in a heap leaves that no larger, and hasn't to wait, or finds a heap that is there; for news each session may wait once in each heap, or it wouldn't hear who wants what it has. */
-    public boolean isDoneInPlace(Command.OfSession request) {
-        if (request instanceof HeapCommand.FindHeap find) {
+    public boolean isDoneInPlace(Command.OfSession command) {
+        Operation request = command.request();
+        if (request instanceof HeapRequest.FindHeap find) {
             return heaps.named(find.name()) != null;
         }
         SharedHeap heap =
-                request instanceof HeapCommand.Sync sync ? heaps.get(sync.step().heap()) : null;
+                request instanceof HeapRequest.Sync sync ? heaps.get(sync.step().heap()) : null;
         if (heap == null) {
             return false;
         }
-        HeapStep step = ((HeapCommand.Sync) request).step();
-        return hasNotToWait(heap, step.then(), request.session())
+        HeapStep step = ((HeapRequest.Sync) request).step();
+        return hasNotToWait(heap, step.then(), command.session())
                 && (step.changes().isEmpty() || heap.nodes().growth(step.changes()) <= 0);
     }
 

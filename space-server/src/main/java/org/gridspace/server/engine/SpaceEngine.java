@@ -38,6 +38,7 @@ import org.gridspace.server.engine.work.SessionWork;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.server.engine.work.Terms;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -236,26 +237,25 @@ public final class SpaceEngine {
         return state;
     }
 
-    private Outcome answer(Command.OfSession request) {
-        Command.Origin origin = request.origin();
-        Session session = sessions.get(origin.session());
+    private Outcome answer(Command.OfSession command) {
+        Operation request = command.request();
+        Session session = sessions.get(command.session());
         if (session == null) {
             return refused(Refusal.SESSION_ENDED, "no such session");
         }
-        Outcome before = requestWork.before(request, origin.sequence(), session);
+        Outcome before = requestWork.before(request, session);
         Scope scope = session.scope();
         if (scope == null) {
-            return before != null ? before : requestWork.perform(request, origin.sequence(), session);
+            return before != null ? before : requestWork.perform(request, session);
         }
         return scope.outward(before != null ? before : answerWithin(scope, request, session));
     }
 
     /** Where a scoped session's requests are done: none gets by the gate. */
-    private Outcome answerWithin(Scope scope, Command.OfSession request, Session session) {
+    private Outcome answerWithin(Scope scope, Operation request, Session session) {
         try {
             ScopeView view = gate.view(session, scope);
-            Command.OfSession own = gate.pass(request, view);
-            Outcome outcome = requestWork.perform(own, own.origin().sequence(), session);
+            Outcome outcome = requestWork.perform(gate.pass(request, view), session);
             view.done(outcome);
             return outcome;
         } catch (OutOfScope e) {

@@ -20,11 +20,11 @@ public final class CommandCodec {
     public static final int VERSION = 1;
 
     private static final int MOST_KINDS = 256;
-    private static final @Nullable CommandForm<?>[] BY_KIND = new CommandForm<?>[MOST_KINDS];
-    private static final Map<Class<?>, CommandForm<?>> BY_TYPE = new HashMap<>();
+    private static final @Nullable CommandForm[] BY_KIND = new CommandForm[MOST_KINDS];
+    private static final Map<Class<?>, CommandForm> BY_TYPE = new HashMap<>();
 
     static {
-        for (List<CommandForm<?>> forms : List.of(
+        for (List<CommandForm> forms : List.of(
                 ServiceForms.ALL,
                 EntryForms.ALL,
                 GrantForms.ALL,
@@ -38,7 +38,7 @@ public final class CommandCodec {
 
     private CommandCodec() {}
 
-    private static void register(CommandForm<?> form) {
+    private static void register(CommandForm form) {
         if (BY_KIND[form.kind()] != null || BY_TYPE.put(form.type(), form) != null) {
             throw new IllegalStateException("two forms for " + form.type() + " or " + form.kind());
         }
@@ -52,13 +52,13 @@ public final class CommandCodec {
      *     so far stays in the sink then
      */
     public static void encode(Command command, ByteSink sink) {
-        CommandForm<?> form = BY_TYPE.get(command.getClass());
+        CommandForm form = BY_TYPE.get(CommandForm.typeOf(command));
         if (form == null) {
-            throw new IllegalStateException("no form for " + command.getClass());
+            throw new IllegalStateException("no form for " + CommandForm.typeOf(command));
         }
         sink.u8(VERSION);
         sink.u8(form.kind());
-        form.write(command, sink);
+        form.writer().accept(command, sink);
     }
 
     /** A command as bytes; see {@link #encode(Command, ByteSink)}. */
@@ -88,11 +88,11 @@ public final class CommandCodec {
             throw source.wrong("commands of version " + version + ", not " + VERSION);
         }
         int kind = source.u8();
-        CommandForm<?> form = BY_KIND[kind];
+        CommandForm form = BY_KIND[kind];
         if (form == null || within && kind == LockForms.GUARDED) {
             throw source.wrong("no command has the number " + kind);
         }
-        return form.read(source);
+        return form.reader().read(source);
     }
 
     /**

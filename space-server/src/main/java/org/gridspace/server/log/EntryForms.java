@@ -1,73 +1,62 @@
 package org.gridspace.server.log;
 
 import java.util.List;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Parts;
 import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.wire.Request;
 
 /** Entries are written, read and taken. */
 final class EntryForms {
-    static final List<CommandForm<?>> ALL = List.of(
-            new CommandForm<>(
+    static final List<CommandForm> ALL = List.of(
+            CommandForm.ofRequest(
                     20,
-                    Command.Write.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                        Parts.entry(command.entry(), sink);
+                    Request.Write.class,
+                    (request, sink) -> {
+                        sink.number(request.transaction());
+                        Parts.entry(request.entry(), sink);
                     },
-                    source -> new Command.Write(Parts.origin(source), source.number(), Parts.entry(source))),
-            new CommandForm<>(
+                    (sequence, source) -> new Request.Write(sequence, source.number(), Parts.entry(source))),
+            CommandForm.ofRequest(
                     21,
-                    Command.Match.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.constant(command.kind());
-                        sink.number(command.transaction());
-                        Parts.template(command.template(), sink);
-                        sink.number(command.timeoutMillis());
-                        sink.number(command.holdMillis());
+                    Request.Match.class,
+                    (request, sink) -> {
+                        sink.constant(request.kind());
+                        sink.number(request.transaction());
+                        Parts.template(request.template(), sink);
+                        sink.number(request.timeoutMillis());
+                        sink.number(request.holdMillis());
                     },
-                    source -> new Command.Match(
-                            Parts.origin(source),
+                    (sequence, source) -> new Request.Match(
+                            sequence,
                             source.constant(MatchKind.values()),
                             source.number(),
                             Parts.template(source),
                             source.number(),
                             source.number())),
-            new CommandForm<>(
+            CommandForm.ofRequest(
                     22,
-                    Command.Withdraw.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.sequence());
-                    },
-                    source -> new Command.Withdraw(Parts.origin(source), source.number())),
-            new CommandForm<>(
+                    Request.Withdraw.class,
+                    (request, sink) -> sink.number(request.matchSequence()),
+                    (sequence, source) -> new Request.Withdraw(sequence, source.number())),
+            CommandForm.ofRequest(
                     23,
-                    Command.WriteBatch.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                        Parts.entries(command.entries(), sink);
+                    Request.WriteBatch.class,
+                    (request, sink) -> {
+                        sink.number(request.transaction());
+                        Parts.entries(request.entries(), sink);
                     },
-                    source -> new Command.WriteBatch(Parts.origin(source), source.number(), Parts.entries(source))),
-            new CommandForm<>(
+                    (sequence, source) -> new Request.WriteBatch(sequence, source.number(), Parts.entries(source))),
+            CommandForm.ofRequest(
                     24,
-                    Command.TakeBatch.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                        Parts.templates(command.templates(), sink);
-                        sink.number(command.timeoutMillis());
-                        sink.number(command.maxEntries());
+                    Request.TakeBatch.class,
+                    (request, sink) -> {
+                        sink.number(request.transaction());
+                        Parts.templates(request.templates(), sink);
+                        sink.number(request.timeoutMillis());
+                        sink.number(request.maxEntries());
                     },
-                    source -> new Command.TakeBatch(
-                            Parts.origin(source),
-                            source.number(),
-                            Parts.templates(source),
-                            source.number(),
-                            source.number())));
+                    (sequence, source) -> new Request.TakeBatch(
+                            sequence, source.number(), Parts.templates(source), source.number(), source.number())));
 
     private EntryForms() {}
 }

@@ -5,104 +5,95 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Parts;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Leases, match sets, registrations and their events. */
 final class GrantForms {
-    static final List<CommandForm<?>> ALL = List.of(
-            new CommandForm<>(
+    static final List<CommandForm> ALL = List.of(
+            CommandForm.ofRequest(
                     30,
-                    Command.RenewLease.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.constant(command.kind());
-                        sink.number(command.id());
-                        sink.number(command.leaseMillis());
+                    Request.RenewLease.class,
+                    (request, sink) -> {
+                        sink.constant(request.kind());
+                        sink.number(request.id());
+                        sink.number(request.leaseMillis());
                     },
-                    source -> new Command.RenewLease(
-                            Parts.origin(source),
-                            source.constant(LeaseKind.values()),
-                            source.number(),
-                            source.number())),
-            new CommandForm<>(
+                    (sequence, source) -> new Request.RenewLease(
+                            sequence, source.constant(LeaseKind.values()), source.number(), source.number())),
+            CommandForm.ofRequest(
                     31,
-                    Command.CancelLease.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.constant(command.kind());
-                        sink.number(command.id());
+                    Request.CancelLease.class,
+                    (request, sink) -> {
+                        sink.constant(request.kind());
+                        sink.number(request.id());
                     },
-                    source -> new Command.CancelLease(
-                            Parts.origin(source), source.constant(LeaseKind.values()), source.number())),
-            new CommandForm<>(
+                    (sequence, source) ->
+                            new Request.CancelLease(sequence, source.constant(LeaseKind.values()), source.number())),
+            CommandForm.ofRequest(
                     32,
-                    Command.OpenContents.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                        Parts.templates(command.templates(), sink);
-                        sink.number(command.leaseMillis());
-                        sink.number(command.maxEntries());
-                        sink.number(command.count());
+                    Request.OpenContents.class,
+                    (request, sink) -> {
+                        sink.number(request.transaction());
+                        Parts.templates(request.templates(), sink);
+                        sink.number(request.leaseMillis());
+                        sink.number(request.maxEntries());
+                        sink.number(request.count());
                     },
-                    source -> new Command.OpenContents(
-                            Parts.origin(source),
+                    (sequence, source) -> new Request.OpenContents(
+                            sequence,
                             source.number(),
                             Parts.templates(source),
                             source.number(),
                             source.number(),
                             source.int32("count"))),
-            new CommandForm<>(
+            CommandForm.ofRequest(
                     33,
-                    Command.ReadContents.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.contents());
-                        sink.number(command.afterEntryId());
-                        sink.number(command.count());
+                    Request.ReadContents.class,
+                    (request, sink) -> {
+                        sink.number(request.contents());
+                        sink.number(request.afterEntryId());
+                        sink.number(request.count());
                     },
-                    source -> new Command.ReadContents(
-                            Parts.origin(source), source.number(), source.number(), source.int32("count"))),
-            new CommandForm<>(
+                    (sequence, source) -> new Request.ReadContents(
+                            sequence, source.number(), source.number(), source.int32("count"))),
+            CommandForm.ofRequest(
                     34,
-                    Command.Register.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                        sink.constant(command.kind());
-                        Parts.templates(command.templates(), sink);
-                        sink.number(command.leaseMillis());
+                    Request.Register.class,
+                    (request, sink) -> {
+                        sink.number(request.transaction());
+                        sink.constant(request.kind());
+                        Parts.templates(request.templates(), sink);
+                        sink.number(request.leaseMillis());
                     },
-                    source -> new Command.Register(
-                            Parts.origin(source),
+                    (sequence, source) -> new Request.Register(
+                            sequence,
                             source.number(),
                             source.constant(EventKind.values()),
                             Parts.templates(source),
                             source.number())),
-            new CommandForm<>(
+            CommandForm.ofRequest(
                     35,
-                    Command.DeliverDirectly.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.registration());
-                        sink.string(command.peer(), Parts.MOST_CHARS);
-                        sink.bytes(command.listener(), PackedFields.MAX_BYTES);
-                        sink.bytes(command.handback(), PackedFields.MAX_BYTES);
+                    Request.DeliverDirectly.class,
+                    (request, sink) -> {
+                        sink.number(request.registration());
+                        sink.string(request.peer(), Parts.MOST_CHARS);
+                        sink.bytes(request.listener(), PackedFields.MAX_BYTES);
+                        sink.bytes(request.handback(), PackedFields.MAX_BYTES);
                     },
-                    source -> new Command.DeliverDirectly(
-                            Parts.origin(source),
+                    (sequence, source) -> new Request.DeliverDirectly(
+                            sequence,
                             source.number(),
                             source.string(Parts.MOST_CHARS, "peer"),
                             source.bytes(PackedFields.MAX_BYTES, "listener"),
                             source.bytes(PackedFields.MAX_BYTES, "handback"))),
-            new CommandForm<>(
+            CommandForm.of(
                     36,
                     ServiceCommand.Adopted.class,
                     (command, sink) -> {
@@ -110,7 +101,7 @@ final class GrantForms {
                         heir(command.heir(), sink);
                     },
                     source -> new ServiceCommand.Adopted(source.number(), heir(source))),
-            new CommandForm<>(
+            CommandForm.of(
                     37,
                     PlainCommand.AcknowledgeEvents.class,
                     (command, sink) -> {
@@ -118,16 +109,16 @@ final class GrantForms {
                         sink.number(command.upTo());
                     },
                     source -> new PlainCommand.AcknowledgeEvents(source.number(), source.number())),
-            new CommandForm<>(
+            CommandForm.ofRequest(
                     38,
-                    Command.InheritRegistrations.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        Parts.sessionId(command.from(), sink);
-                        sink.number(command.eventsArrived());
+                    Request.InheritRegistrations.class,
+                    (request, sink) -> {
+                        sink.u64(request.idHigh());
+                        sink.u64(request.idLow());
+                        sink.number(request.eventsArrived());
                     },
-                    source -> new Command.InheritRegistrations(
-                            Parts.origin(source), Parts.sessionId(source), source.number())));
+                    (sequence, source) ->
+                            new Request.InheritRegistrations(sequence, source.u64(), source.u64(), source.number())));
 
     private GrantForms() {}
 

@@ -5,9 +5,7 @@ import java.util.List;
 import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.HeapParts;
-import org.gridspace.server.engine.command.Parts;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapId;
@@ -15,6 +13,7 @@ import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.HeapRequest;
 
 /** What sessions ask about shared objects. */
 final class HeapForms {
@@ -38,49 +37,41 @@ final class HeapForms {
     private static final int MIN_SIGNAL_BYTES = 9;
     private static final int MIN_MONITOR_BYTES = 9;
 
-    static final List<CommandForm<?>> ALL = List.of(
-            new CommandForm<>(
+    static final List<CommandForm> ALL = List.of(
+            CommandForm.ofRequest(
                     90,
-                    HeapCommand.Sync.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        step(command.step(), sink);
-                    },
-                    source -> new HeapCommand.Sync(Parts.origin(source), step(source))),
-            new CommandForm<>(
+                    HeapRequest.Sync.class,
+                    (request, sink) -> step(request.step(), sink),
+                    (sequence, source) -> new HeapRequest.Sync(sequence, step(source))),
+            CommandForm.ofRequest(
                     91,
-                    HeapCommand.ReadHeap.class,
-                    (command, sink) -> {
-                        HeapReading reading = command.reading();
-                        Parts.origin(command.origin(), sink);
+                    HeapRequest.ReadHeap.class,
+                    (request, sink) -> {
+                        HeapReading reading = request.reading();
                         HeapParts.id(reading.heap(), sink);
                         sink.u64(reading.node());
                         sink.number(reading.version());
                         sink.number(reading.since());
                         sink.number(reading.from());
                     },
-                    source -> new HeapCommand.ReadHeap(
-                            Parts.origin(source),
+                    (sequence, source) -> new HeapRequest.ReadHeap(
+                            sequence,
                             new HeapReading(
                                     HeapParts.id(source),
                                     source.u64(),
                                     source.number(),
                                     source.number(),
                                     source.int32("place")))),
-            new CommandForm<>(
+            CommandForm.ofRequest(
                     92,
-                    HeapCommand.FindHeap.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.string(command.name(), HeapLimits.NAME);
-                        HeapParts.id(command.proposed(), sink);
-                        sink.number(command.leaseMillis());
+                    HeapRequest.FindHeap.class,
+                    (request, sink) -> {
+                        sink.string(request.name(), HeapLimits.NAME);
+                        HeapParts.id(request.proposed(), sink);
+                        sink.number(request.leaseMillis());
                     },
-                    source -> new HeapCommand.FindHeap(
-                            Parts.origin(source),
-                            source.string(HeapLimits.NAME, "name"),
-                            HeapParts.id(source),
-                            source.number())));
+                    (sequence, source) -> new HeapRequest.FindHeap(
+                            sequence, source.string(HeapLimits.NAME, "name"), HeapParts.id(source), source.number())));
 
     private HeapForms() {}
 

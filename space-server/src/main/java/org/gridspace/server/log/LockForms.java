@@ -2,11 +2,13 @@ package org.gridspace.server.log;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Parts;
 import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 
 /** What sessions ask about locks, and requests that locks guard. */
 final class LockForms {
@@ -16,61 +18,46 @@ final class LockForms {
     private static final int MOST_CHARS = RequestLimits.LOCK_NAME;
     private static final int MIN_GUARD_BYTES = 2;
 
-    static final List<CommandForm<?>> ALL = List.of(
-            new CommandForm<>(
+    static final List<CommandForm> ALL = List.of(
+            CommandForm.ofRequest(
                     80,
-                    Command.AcquireLock.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.string(command.lock(), MOST_CHARS);
-                        sink.number(command.timeoutMillis());
+                    Request.AcquireLock.class,
+                    (request, sink) -> {
+                        sink.string(request.lock(), MOST_CHARS);
+                        sink.number(request.timeoutMillis());
                     },
-                    source -> new Command.AcquireLock(Parts.origin(source), name(source), source.number())),
-            new CommandForm<>(
+                    (sequence, source) -> new Request.AcquireLock(sequence, name(source), source.number())),
+            CommandForm.ofRequest(
                     81,
-                    Command.ReleaseLock.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.string(command.lock(), MOST_CHARS);
-                        sink.number(command.token());
+                    Request.ReleaseLock.class,
+                    (request, sink) -> {
+                        sink.string(request.lock(), MOST_CHARS);
+                        sink.number(request.token());
                     },
-                    source -> new Command.ReleaseLock(Parts.origin(source), name(source), source.number())),
-            new CommandForm<>(
+                    (sequence, source) -> new Request.ReleaseLock(sequence, name(source), source.number())),
+            CommandForm.ofRequest(
                     82,
-                    Command.AwaitSignal.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.string(command.lock(), MOST_CHARS);
-                        sink.number(command.token());
-                        sink.string(command.condition(), MOST_CHARS);
-                        sink.number(command.timeoutMillis());
+                    Request.AwaitSignal.class,
+                    (request, sink) -> {
+                        sink.string(request.lock(), MOST_CHARS);
+                        sink.number(request.token());
+                        sink.string(request.condition(), MOST_CHARS);
+                        sink.number(request.timeoutMillis());
                     },
-                    source -> new Command.AwaitSignal(
-                            Parts.origin(source), name(source), source.number(), name(source), source.number())),
-            new CommandForm<>(
+                    (sequence, source) -> new Request.AwaitSignal(
+                            sequence, name(source), source.number(), name(source), source.number())),
+            CommandForm.ofRequest(
                     83,
-                    Command.Signal.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.string(command.lock(), MOST_CHARS);
-                        sink.number(command.token());
-                        sink.string(command.condition(), MOST_CHARS);
-                        sink.flag(command.all());
+                    Request.Signal.class,
+                    (request, sink) -> {
+                        sink.string(request.lock(), MOST_CHARS);
+                        sink.number(request.token());
+                        sink.string(request.condition(), MOST_CHARS);
+                        sink.flag(request.all());
                     },
-                    source -> new Command.Signal(
-                            Parts.origin(source), name(source), source.number(), name(source), source.flag())),
-            new CommandForm<>(
-                    GUARDED,
-                    Command.Guarded.class,
-                    (command, sink) -> {
-                        sink.number(command.guards().size());
-                        for (Command.Guard guard : command.guards()) {
-                            sink.string(guard.lock(), MOST_CHARS);
-                            sink.number(guard.token());
-                        }
-                        CommandCodec.encode(command.request(), sink);
-                    },
-                    LockForms::guarded));
+                    (sequence, source) ->
+                            new Request.Signal(sequence, name(source), source.number(), name(source), source.flag())),
+            new CommandForm(GUARDED, Request.Guarded.class, LockForms::guarded, LockForms::guarded));
 
     private LockForms() {}
 
@@ -78,14 +65,24 @@ final class LockForms {
         return source.string(MOST_CHARS, "lock");
     }
 
-    private static Command.Guarded guarded(ByteSource source) throws MalformedBytesException {
-        int count = source.count(MIN_GUARD_BYTES, "guards");
-        List<Command.Guard> guards = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            guards.add(new Command.Guard(name(source), source.number()));
+    private static void guarded(Command command, ByteSink sink) {
+        var guarded = (Request.Guarded) ((Command.OfSession) command).request();
+        sink.number(guarded.guards().size());
+        for (Request.Guard guard : guarded.guards()) {
+            sink.string(guard.lock(), MOST_CHARS);
+            sink.number(guard.token());
         }
-        if (CommandCodec.decodeWithin(source) instanceof Command.OfSession request) {
-            return new Command.Guarded(guards, request);
+        CommandCodec.encode(new Command.OfSession(command.session(), (Operation) guarded.request()), sink);
+    }
+
+    private static Command guarded(ByteSource source) throws MalformedBytesException {
+        int count = source.count(MIN_GUARD_BYTES, "guards");
+        List<Request.Guard> guards = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            guards.add(new Request.Guard(name(source), source.number()));
+        }
+        if (CommandCodec.decodeWithin(source) instanceof Command.OfSession within) {
+            return new Command.OfSession(within.session(), new Request.Guarded(guards, within.request()));
         }
         throw source.wrong("a guarded command that no session asks for");
     }

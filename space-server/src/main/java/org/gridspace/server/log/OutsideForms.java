@@ -7,8 +7,8 @@ import org.gridspace.vocabulary.Refusal;
 
 /** What was found out, or is said, about transactions outside of sessions. */
 final class OutsideForms {
-    static final List<CommandForm<?>> ALL = List.of(
-            new CommandForm<>(
+    static final List<CommandForm> ALL = List.of(
+            CommandForm.of(
                     60,
                     OutsideCommand.ManagerIs.class,
                     (command, sink) -> {
@@ -16,7 +16,7 @@ final class OutsideForms {
                         sink.string(command.name(), Parts.MOST_CHARS);
                     },
                     source -> new OutsideCommand.ManagerIs(source.number(), source.string(Parts.MOST_CHARS, "name"))),
-            new CommandForm<>(
+            CommandForm.of(
                     61,
                     OutsideCommand.EnlistFailed.class,
                     (command, sink) -> {
@@ -28,12 +28,12 @@ final class OutsideForms {
                             source.number(),
                             source.constant(Refusal.values()),
                             source.string(Parts.MOST_CHARS, "detail"))),
-            new CommandForm<>(
+            CommandForm.of(
                     62,
                     OutsideCommand.Joined.class,
                     (command, sink) -> sink.number(command.transaction()),
                     source -> new OutsideCommand.Joined(source.number())),
-            new CommandForm<>(
+            CommandForm.of(
                     63,
                     OutsideCommand.Answered.class,
                     (command, sink) -> {
@@ -42,7 +42,7 @@ final class OutsideForms {
                     },
                     source -> new OutsideCommand.Answered(
                             source.number(), source.constant(OutsideCommand.ManagerSays.values()))),
-            new CommandForm<>(
+            CommandForm.of(
                     64,
                     OutsideCommand.PrepareForeign.class,
                     (command, sink) -> {
@@ -52,7 +52,7 @@ final class OutsideForms {
                     },
                     source -> new OutsideCommand.PrepareForeign(
                             source.string(Parts.MOST_CHARS, "manager"), source.number(), source.flag())),
-            new CommandForm<>(
+            CommandForm.of(
                     65,
                     OutsideCommand.EndForeign.class,
                     (command, sink) -> {
@@ -62,7 +62,7 @@ final class OutsideForms {
                     },
                     source -> new OutsideCommand.EndForeign(
                             source.string(Parts.MOST_CHARS, "manager"), source.number(), source.flag())),
-            new CommandForm<>(
+            CommandForm.of(
                     66,
                     OutsideCommand.MemberIs.class,
                     (command, sink) -> {
@@ -72,7 +72,7 @@ final class OutsideForms {
                     },
                     source -> new OutsideCommand.MemberIs(
                             source.number(), source.int32("member"), source.string(Parts.MOST_CHARS, "name"))),
-            new CommandForm<>(
+            CommandForm.of(
                     67,
                     OutsideCommand.MemberRefused.class,
                     (command, sink) -> {
@@ -82,7 +82,7 @@ final class OutsideForms {
                     },
                     source -> new OutsideCommand.MemberRefused(
                             source.number(), source.int32("member"), source.string(Parts.MOST_CHARS, "detail"))),
-            new CommandForm<>(
+            CommandForm.of(
                     68,
                     OutsideCommand.Voted.class,
                     (command, sink) -> {
@@ -92,7 +92,7 @@ final class OutsideForms {
                     },
                     source -> new OutsideCommand.Voted(
                             source.number(), source.int32("member"), source.constant(OutsideCommand.Vote.values()))),
-            new CommandForm<>(
+            CommandForm.of(
                     69,
                     OutsideCommand.Told.class,
                     (command, sink) -> {

@@ -4,15 +4,15 @@ import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Parts;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.wire.Request;
 
 /** Sessions, types, time. */
 final class ServiceForms {
-    static final List<CommandForm<?>> ALL = List.of(
-            new CommandForm<>(
+    static final List<CommandForm> ALL = List.of(
+            CommandForm.of(
                     1,
                     ServiceCommand.OpenSession.class,
                     (command, sink) -> {
@@ -20,7 +20,7 @@ final class ServiceForms {
                         sink.number(command.leaseMillis());
                     },
                     source -> new ServiceCommand.OpenSession(Parts.sessionId(source), source.number())),
-            new CommandForm<>(
+            CommandForm.of(
                     2,
                     ServiceCommand.AttachSession.class,
                     (command, sink) -> {
@@ -28,7 +28,7 @@ final class ServiceForms {
                         sink.number(command.eventsArrived());
                     },
                     source -> new ServiceCommand.AttachSession(Parts.sessionId(source), source.number())),
-            new CommandForm<>(
+            CommandForm.of(
                     3,
                     PlainCommand.DetachSession.class,
                     (command, sink) -> {
@@ -36,17 +36,17 @@ final class ServiceForms {
                         sink.number(command.attachment());
                     },
                     source -> new PlainCommand.DetachSession(source.number(), source.number())),
-            new CommandForm<>(
+            CommandForm.of(
                     4,
                     PlainCommand.RenewSession.class,
                     (command, sink) -> sink.number(command.session()),
                     source -> new PlainCommand.RenewSession(source.number())),
-            new CommandForm<>(
+            CommandForm.of(
                     5,
                     PlainCommand.CloseSession.class,
                     (command, sink) -> sink.number(command.session()),
                     source -> new PlainCommand.CloseSession(source.number())),
-            new CommandForm<>(
+            CommandForm.of(
                     6,
                     PlainCommand.Acknowledge.class,
                     (command, sink) -> {
@@ -55,7 +55,7 @@ final class ServiceForms {
                         sink.numbers(command.above());
                     },
                     source -> new PlainCommand.Acknowledge(source.number(), source.number(), source.numbers("above"))),
-            new CommandForm<>(
+            CommandForm.of(
                     7,
                     PlainCommand.DefineType.class,
                     (command, sink) -> {
@@ -63,7 +63,7 @@ final class ServiceForms {
                         Parts.type(command.type(), sink);
                     },
                     source -> new PlainCommand.DefineType(source.number(), Parts.type(source))),
-            new CommandForm<>(
+            CommandForm.of(
                     8,
                     PlainCommand.DescribeType.class,
                     (command, sink) -> {
@@ -71,47 +71,47 @@ final class ServiceForms {
                         sink.number(command.typeId());
                     },
                     source -> new PlainCommand.DescribeType(source.number(), source.int32("type"))),
-            new CommandForm<>(
+            CommandForm.of(
                     9,
                     PlainCommand.TakeCensus.class,
                     (command, sink) -> sink.number(command.session()),
                     source -> new PlainCommand.TakeCensus(source.number())),
-            new CommandForm<>(
+            CommandForm.ofRequest(
                     10,
-                    Command.OpenScope.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        Parts.sessionId(command.id(), sink);
-                        sink.number(command.leaseMillis());
-                        sink.number(command.transaction());
-                        sink.string(command.field(), EntryType.MAX_NAME_LENGTH);
-                        sink.number(command.longestLeaseMillis());
+                    Request.OpenScope.class,
+                    (request, sink) -> {
+                        sink.u64(request.idHigh());
+                        sink.u64(request.idLow());
+                        sink.number(request.leaseMillis());
+                        sink.number(request.transaction());
+                        sink.string(request.field(), EntryType.MAX_NAME_LENGTH);
+                        sink.number(request.longestLeaseMillis());
                     },
-                    source -> new Command.OpenScope(
-                            Parts.origin(source),
-                            Parts.sessionId(source),
+                    (sequence, source) -> new Request.OpenScope(
+                            sequence,
+                            source.u64(),
+                            source.u64(),
                             source.number(),
                             source.number(),
                             source.string(EntryType.MAX_NAME_LENGTH, "field"),
                             source.number())),
-            new CommandForm<>(
-                    11, ServiceCommand.Tick.class, (command, sink) -> {}, source -> new ServiceCommand.Tick()),
-            new CommandForm<>(
+            CommandForm.of(11, ServiceCommand.Tick.class, (command, sink) -> {}, source -> new ServiceCommand.Tick()),
+            CommandForm.of(
                     12,
                     ServiceCommand.BeginTerm.class,
                     (command, sink) -> sink.u64(command.secret()),
                     source -> new ServiceCommand.BeginTerm(source.u64())),
-            new CommandForm<>(
+            CommandForm.of(
                     13,
                     ServiceCommand.RaiseLevel.class,
                     (command, sink) -> sink.number(command.level()),
                     ServiceForms::readLevel),
-            new CommandForm<>(
+            CommandForm.of(
                     14,
                     PlainCommand.AbandonSession.class,
                     (command, sink) -> sink.number(command.session()),
                     source -> new PlainCommand.AbandonSession(source.number())),
-            new CommandForm<>(
+            CommandForm.of(
                     15,
                     PlainCommand.CutShort.class,
                     (command, sink) -> {

@@ -2,85 +2,74 @@ package org.gridspace.server.log;
 
 import java.util.List;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Parts;
+import org.gridspace.wire.Request;
 
 /** What sessions ask about transactions. */
 final class TransactionForms {
-    static final List<CommandForm<?>> ALL = List.of(
-            new CommandForm<>(
+    static final List<CommandForm> ALL = List.of(
+            CommandForm.ofRequest(
                     40,
-                    Command.Begin.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                        sink.number(command.leaseMillis());
+                    Request.Begin.class,
+                    (request, sink) -> {
+                        sink.number(request.transaction());
+                        sink.number(request.leaseMillis());
                     },
-                    source -> new Command.Begin(Parts.origin(source), source.number(), source.number())),
-            new CommandForm<>(
+                    (sequence, source) -> new Request.Begin(sequence, source.number(), source.number())),
+            CommandForm.ofRequest(
                     41,
-                    Command.Commit.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                        Parts.entries(command.lastWrites(), sink);
+                    Request.Commit.class,
+                    (request, sink) -> {
+                        sink.number(request.transaction());
+                        Parts.entries(request.lastWrites(), sink);
                     },
-                    source -> new Command.Commit(Parts.origin(source), source.number(), Parts.entries(source))),
-            new CommandForm<>(
+                    (sequence, source) -> new Request.Commit(sequence, source.number(), Parts.entries(source))),
+            CommandForm.ofRequest(
                     42,
-                    Command.Abort.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                    },
-                    source -> new Command.Abort(Parts.origin(source), source.number())),
-            new CommandForm<>(
+                    Request.Abort.class,
+                    (request, sink) -> sink.number(request.transaction()),
+                    (sequence, source) -> new Request.Abort(sequence, source.number())),
+            CommandForm.ofRequest(
                     43,
-                    Command.Enlist.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                        sink.bytes(command.manager(), PackedFields.MAX_BYTES);
-                        sink.number(command.id());
+                    Request.Enlist.class,
+                    (request, sink) -> {
+                        sink.number(request.transaction());
+                        sink.bytes(request.manager(), PackedFields.MAX_BYTES);
+                        sink.number(request.id());
                     },
-                    source -> new Command.Enlist(
-                            Parts.origin(source),
-                            source.number(),
-                            source.bytes(PackedFields.MAX_BYTES, "manager"),
-                            source.number())),
-            new CommandForm<>(
+                    (sequence, source) -> {
+                        long transaction = source.number();
+                        byte[] manager = source.bytes(PackedFields.MAX_BYTES, "manager");
+                        return new Request.Enlist(sequence, transaction, source.number(), manager);
+                    }),
+            CommandForm.ofRequest(
                     44,
-                    Command.Join.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                        sink.bytes(command.participant(), PackedFields.MAX_BYTES);
-                        sink.number(command.crashCount());
+                    Request.Join.class,
+                    (request, sink) -> {
+                        sink.number(request.transaction());
+                        sink.bytes(request.participant(), PackedFields.MAX_BYTES);
+                        sink.number(request.crashCount());
                     },
-                    source -> new Command.Join(
-                            Parts.origin(source),
-                            source.number(),
-                            source.bytes(PackedFields.MAX_BYTES, "participant"),
-                            source.number())),
-            new CommandForm<>(
+                    (sequence, source) -> {
+                        long transaction = source.number();
+                        byte[] participant = source.bytes(PackedFields.MAX_BYTES, "participant");
+                        return new Request.Join(sequence, transaction, source.number(), participant);
+                    }),
+            CommandForm.ofRequest(
                     45,
-                    Command.GetState.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                    },
-                    source -> new Command.GetState(Parts.origin(source), source.number())),
-            new CommandForm<>(
+                    Request.GetState.class,
+                    (request, sink) -> sink.number(request.transaction()),
+                    (sequence, source) -> new Request.GetState(sequence, source.number())),
+            CommandForm.ofRequest(
                     46,
-                    Command.Settle.class,
-                    (command, sink) -> {
-                        Parts.origin(command.origin(), sink);
-                        sink.number(command.transaction());
-                        sink.flag(command.commit());
-                        sink.number(command.waitMillis());
+                    Request.Settle.class,
+                    (request, sink) -> {
+                        sink.number(request.transaction());
+                        sink.flag(request.commit());
+                        sink.number(request.waitMillis());
                     },
-                    source ->
-                            new Command.Settle(Parts.origin(source), source.number(), source.flag(), source.number())));
+                    (sequence, source) ->
+                            new Request.Settle(sequence, source.number(), source.flag(), source.number())));
 
     private TransactionForms() {}
 }

@@ -43,7 +43,7 @@ final class Admission {
         }
         if (hasRoom(space, bytes, more.entries == 0)
                 || more.entries > 0 && follows(request, more, space) && hasRoom(space, bytes, true)
-                || more.entries == 0 && (space.finds(request) || space.isDoneInPlace(request))
+                || more.entries == 0 && (space.finds(request.request()) || space.isDoneInPlace(request))
                 || space.isKnown(request.origin())) {
             return null;
         }

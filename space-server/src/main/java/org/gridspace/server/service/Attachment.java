@@ -174,7 +174,10 @@ public final class Attachment {
     }
 
     private static boolean isQuestion(Command command) {
-        return command instanceof Command.Match match && !match.kind().takes() && match.transaction() == 0
+        return command instanceof Command.OfSession asked
+                        && asked.request() instanceof Request.Match match
+                        && !match.kind().takes()
+                        && match.transaction() == 0
                 || command instanceof PlainCommand.DescribeType;
     }
 

@@ -4,6 +4,7 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.wire.Operation;
 
 /**
  * What is known of clients beside their sessions: what they call themselves, where they are, since when they're gone, and which of them act under transactions that belong to no session. Who has such a
@@ -49,9 +50,10 @@ final class KnownClients {
 
     /** A command was applied. */
     void applied(Command command, long nowMillis, SpaceEngine engine) {
-        Command request = command instanceof Command.Guarded guarded ? guarded.request() : command;
-        if (request instanceof Command.Under under && under.transaction() != 0) {
-            act(under.transaction(), request.session(), nowMillis, engine);
+        if (command instanceof Command.OfSession numbered
+                && numbered.request().asked() instanceof Operation.Under under
+                && under.transaction() != 0) {
+            act(under.transaction(), command.session(), nowMillis, engine);
         }
     }
 

@@ -17,6 +17,7 @@ import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,16 +172,16 @@ final class CommandSource {
         var origin = new Command.Origin(session, chance(2) ? sequence(session) - random.nextInt(6) : next(session));
         int kind = random.nextInt(100);
         if (chance(shareUnderTransactions) && space.transactions(session).isEmpty()) {
-            return new Command.Begin(origin, chance(40) ? transactions.number() : 0, lease());
+            return origin.asks(n -> new Request.Begin(n, chance(40) ? transactions.number() : 0, lease()));
         }
         if (chance(strangers)) {
             return transactions.asked(origin, anyTransaction(session));
         }
         boolean crowded = space.entryCount() > wantedEntries;
         if (kind < (crowded ? 4 : 24)) {
-            return new Command.Write(origin, transaction(session), entry());
+            return origin.asks(n -> new Request.Write(n, transaction(session), entry()));
         } else if (kind < (crowded ? 5 : 28)) {
-            return new Command.WriteBatch(origin, transaction(session), entries(6));
+            return origin.asks(n -> new Request.WriteBatch(n, transaction(session), entries(6)));
         } else if (kind < 62) {
             return match(origin);
         } else if (kind < 70) {
@@ -188,19 +189,20 @@ final class CommandSource {
         } else if (kind < 79) {
             return granted(origin);
         } else if (kind < 82) {
-            return new Command.Begin(origin, chance(30) ? transactions.number() : chance(3) ? 7 : 0, lease());
+            return origin.asks(
+                    n -> new Request.Begin(n, chance(30) ? transactions.number() : chance(3) ? 7 : 0, lease()));
         } else if (kind < 85) {
-            return new Command.Commit(origin, anyTransaction(session), entries(3));
+            return origin.asks(n -> new Request.Commit(n, anyTransaction(session), entries(3)));
         } else if (kind < 88) {
-            return new Command.Abort(origin, anyTransaction(session));
+            return origin.asks(n -> new Request.Abort(n, anyTransaction(session)));
         } else if (kind < 93) {
             LeaseKind leased = leased();
-            return new Command.RenewLease(origin, leased, ofKind(leased, session), lease());
+            return origin.asks(n -> new Request.RenewLease(n, leased, ofKind(leased, session), lease()));
         } else if (kind < 97) {
             LeaseKind leased = chance(50) ? LeaseKind.ENTRY : leased();
-            return new Command.CancelLease(origin, leased, ofKind(leased, session));
+            return origin.asks(n -> new Request.CancelLease(n, leased, ofKind(leased, session)));
         }
-        return new Command.Withdraw(origin, anyOf(space.blocked(session), 10));
+        return origin.asks(n -> new Request.Withdraw(n, anyOf(space.blocked(session), 10)));
     }
 
     private LeaseKind leased() {
@@ -219,8 +221,8 @@ final class CommandSource {
     private Command.OfSession takeBatch(Command.Origin origin) {
         long timeout = chance(patience) ? chance(20) ? Long.MAX_VALUE : 1 + random.nextInt(300) : 0;
         long most = chance(1) ? 0 : chance(20) ? Long.MAX_VALUE : 1 + random.nextInt(6);
-        return new Command.TakeBatch(
-                origin, transaction(origin.session()), templates(), chance(1) ? -1 : timeout, most);
+        return origin.asks(n ->
+                new Request.TakeBatch(n, transaction(origin.session()), templates(), chance(1) ? -1 : timeout, most));
     }
 
     /** Something about a match set or a registration. */
@@ -228,17 +230,17 @@ final class CommandSource {
         long transaction = transaction(origin.session());
         if (chance(40)) {
             var kind = EventKind.values()[random.nextInt(3)];
-            return new Command.Register(origin, transaction, kind, templates(), lease());
+            return origin.asks(n -> new Request.Register(n, transaction, kind, templates(), lease()));
         }
         List<Long> sets = space.contents.of(origin.session());
         int count = chance(1) ? 0 : chance(60) ? 1 : 1 + random.nextInt(4);
         if (sets.isEmpty() ? chance(95) : chance(20)) {
             long most = chance(1) ? 0 : chance(50) ? Long.MAX_VALUE : 1 + random.nextInt(8);
             List<Template> templates = chance(50) ? List.of(new Template(0, new byte[0])) : templates();
-            return new Command.OpenContents(origin, transaction, templates, lease(), most, count);
+            return origin.asks(n -> new Request.OpenContents(n, transaction, templates, lease(), most, count));
         }
         long set = anyOf(sets, 4);
-        return new Command.ReadContents(origin, set, chance(1) ? -1 : position(set), count);
+        return origin.asks(n -> new Request.ReadContents(n, set, chance(1) ? -1 : position(set), count));
     }
 
     /** Mostly one at which the reader of a match set can be. */
@@ -252,8 +254,8 @@ final class CommandSource {
         long timeout = chance(patience) ? chance(20) ? Long.MAX_VALUE : 1 + random.nextInt(300) : 0;
         boolean holds = chance(kind.takes() ? 15 : 1);
         long transaction = holds && !chance(3) ? 0 : transaction(origin.session());
-        return new Command.Match(
-                origin, kind, transaction, template(), chance(1) ? -1 : timeout, holds ? 1 + random.nextInt(200) : 0);
+        return origin.asks(n -> new Request.Match(
+                n, kind, transaction, template(), chance(1) ? -1 : timeout, holds ? 1 + random.nextInt(200) : 0));
     }
 
     private Template template() {

@@ -2,13 +2,13 @@ package org.gridspace.server.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Effect;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.OutsideCommand;
 import org.gridspace.server.engine.command.OutsideCommand.Vote;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.TransactionState;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ class CoordinationTest extends TransactionScenario {
     }
 
     private Outcome join(byte[] participant, long crashCount) {
-        return apply(new Command.Join(origin(), SHARED, participant, crashCount));
+        return apply(origin().asks(n -> new Request.Join(n, SHARED, crashCount, participant)));
     }
 
     private void joined(int member, byte[] participant) {
@@ -47,7 +47,7 @@ class CoordinationTest extends TransactionScenario {
     }
 
     private Outcome state() {
-        return apply(new Command.GetState(origin(), SHARED));
+        return apply(origin().asks(n -> new Request.GetState(n, SHARED)));
     }
 
     @Test
@@ -71,7 +71,7 @@ class CoordinationTest extends TransactionScenario {
         assertThat(completed).isEmpty();
         told(0);
         assertThat(completed).containsExactly(commit + ":" + new Outcome.Settled(TransactionState.COMMITTED, true));
-        refused(new Command.GetState(origin(), SHARED), Refusal.UNKNOWN_TRANSACTION);
+        refused(origin().asks(n -> new Request.GetState(n, SHARED)), Refusal.UNKNOWN_TRANSACTION);
     }
 
     @Test
@@ -96,7 +96,7 @@ class CoordinationTest extends TransactionScenario {
         voted(1, Vote.ABORTED);
         assertThat(effects()).containsExactly(new Effect.Tell(SHARED, 0, ONE, false));
         assertThat(readUnder(0)).isEqualTo("nothing");
-        refused(new Command.Settle(origin(), SHARED, true, 0), Refusal.CANNOT_COMMIT);
+        refused(origin().asks(n -> new Request.Settle(n, SHARED, true, 0)), Refusal.CANNOT_COMMIT);
         told(0);
         assertThat(completed).containsExactly(commit + ":" + new Outcome.Settled(TransactionState.ABORTED, true));
     }
@@ -125,7 +125,7 @@ class CoordinationTest extends TransactionScenario {
         assertThat(completed).containsExactly(sequence + ":" + new Outcome.Settled(TransactionState.COMMITTED, false));
         tick(500_000);
         assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.COMMITTED));
-        refused(new Command.Settle(origin(), SHARED, false, 0), Refusal.CANNOT_ABORT);
+        refused(origin().asks(n -> new Request.Settle(n, SHARED, false, 0)), Refusal.CANNOT_ABORT);
         assertThat(settle(SHARED, true, 0)).isEqualTo(new Outcome.Settled(TransactionState.COMMITTED, false));
         told(0);
         assertThat(engine.state().transactions().size()).isZero();
@@ -160,7 +160,9 @@ class CoordinationTest extends TransactionScenario {
         tick(30_000);
         assertThat(effects()).containsExactly(new Effect.Tell(SHARED, 0, ONE, false));
         assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.ABORTED));
-        refused(new Command.Write(origin(), SHARED, entry(1, base, "x", "y")), Refusal.UNKNOWN_TRANSACTION);
+        refused(
+                origin().asks(n -> new Request.Write(n, SHARED, entry(1, base, "x", "y"))),
+                Refusal.UNKNOWN_TRANSACTION);
     }
 
     @Test
@@ -187,7 +189,7 @@ class CoordinationTest extends TransactionScenario {
     @Test
     void join_withAnotherCrashCount_aborts() {
         joined(0, ONE);
-        refused(new Command.Join(origin(), SHARED, ONE, 2), Refusal.CRASH_COUNT);
+        refused(origin().asks(n -> new Request.Join(n, SHARED, 2, ONE)), Refusal.CRASH_COUNT);
         assertThat(effects()).containsExactly(new Effect.Tell(SHARED, 0, ONE, false));
         assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.ABORTED));
     }
@@ -220,7 +222,7 @@ class CoordinationTest extends TransactionScenario {
     void join_afterTheEnd_isRefused() {
         joined(0, ONE);
         settle(SHARED, true, 5_000);
-        refused(new Command.Join(origin(), SHARED, TWO, 1), Refusal.CANNOT_JOIN);
-        refused(new Command.Join(origin(), SHARED + 1, TWO, 1), Refusal.UNKNOWN_TRANSACTION);
+        refused(origin().asks(n -> new Request.Join(n, SHARED, 1, TWO)), Refusal.CANNOT_JOIN);
+        refused(origin().asks(n -> new Request.Join(n, SHARED + 1, 1, TWO)), Refusal.UNKNOWN_TRANSACTION);
     }
 }

@@ -11,6 +11,7 @@ import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 /** Batches, match sets and ranges. */
@@ -19,11 +20,12 @@ class EngineBatchTest extends EngineScenario {
     void writeBatch_withOneBadEntry_writesNothing() {
         NewEntry good = entry(FOREVER, base, "x", "1");
         NewEntry bad = entry(0, base, "x", "2");
-        assertThat(apply(new Command.WriteBatch(origin(), 0, List.of(good, bad))))
+        assertThat(apply(origin().asks(n -> new Request.WriteBatch(n, 0, List.of(good, bad)))))
                 .isInstanceOf(Outcome.Refused.class);
-        assertThat(apply(new Command.WriteBatch(origin(), 0, List.of()))).isInstanceOf(Outcome.Refused.class);
+        assertThat(apply(origin().asks(n -> new Request.WriteBatch(n, 0, List.of()))))
+                .isInstanceOf(Outcome.Refused.class);
         assertThat(take(base, null, null)).isEqualTo("nothing");
-        var batch = new Command.WriteBatch(origin(), 0, List.of(good, entry(100, base, "x", "2")));
+        var batch = origin().asks(n -> new Request.WriteBatch(n, 0, List.of(good, entry(100, base, "x", "2"))));
         Outcome written = apply(batch);
         assertThat(written).isInstanceOfSatisfying(Outcome.WrittenBatch.class, outcome -> {
             assertThat(outcome.entryIds()).hasSize(2).isSorted();
@@ -42,7 +44,7 @@ class EngineBatchTest extends EngineScenario {
         write(sub, "x", "5", "c");
         List<Template> either =
                 List.of(template(base, "x", null), template(base, null, "1"), template(base, "y", null));
-        var batch = new Command.TakeBatch(origin(), 0, either, 0, 3);
+        var batch = origin().asks(n -> new Request.TakeBatch(n, 0, either, 0, 3));
         assertThat(texts(apply(batch))).containsExactly("x,1", "y,2", "x,4");
         assertThat(texts(apply(batch))).containsExactly("x,1", "y,2", "x,4");
         assertThat(texts(takeBatch(either, 0, Long.MAX_VALUE))).containsExactly("x,5,c");
@@ -57,7 +59,7 @@ class EngineBatchTest extends EngineScenario {
         for (String key : List.of("y", "x", "x", "x")) {
             entries.add(entry(FOREVER, base, key, "" + entries.size()));
         }
-        apply(new Command.WriteBatch(origin(), 0, entries));
+        apply(origin().asks(n -> new Request.WriteBatch(n, 0, entries)));
         assertThat(completed).containsExactly("2:y,0", "1:[x,1, x,2]");
         assertThat(take(base, null, null)).isEqualTo("x,3");
     }
@@ -67,38 +69,35 @@ class EngineBatchTest extends EngineScenario {
         for (int i = 0; i < 6; i++) {
             write(base, "x", "" + i);
         }
-        var page = page(new Command.OpenContents(
-                origin(), 0, List.of(template(base, "x", null), template(0)), 1_000, FOREVER, 2));
+        var page = page(origin().asks(n ->
+                new Request.OpenContents(n, 0, List.of(template(base, "x", null), template(0)), 1_000, FOREVER, 2)));
         assertThat(texts(page)).containsExactly("x,0", "x,1");
         take(base, "x", "2");
         write(base, "x", "new");
         long after = last(page);
-        page = page(new Command.ReadContents(origin(), page.contents(), after, 2));
+        page = page(readOn(page.contents(), after, 2));
         assertThat(texts(page)).containsExactly("x,3", "x,4");
-        assertThat(texts(page(new Command.ReadContents(origin(), page.contents(), after, 2))))
-                .containsExactly("x,3", "x,4");
-        page = page(new Command.ReadContents(origin(), page.contents(), last(page), 2));
+        assertThat(texts(page(readOn(page.contents(), after, 2)))).containsExactly("x,3", "x,4");
+        page = page(readOn(page.contents(), last(page), 2));
         assertThat(texts(page)).containsExactly("x,5");
         assertThat(page.last()).isTrue();
         now += 1_000;
-        assertThat(apply(new Command.ReadContents(origin(), page.contents(), last(page), 2)))
-                .isInstanceOf(Outcome.Refused.class);
+        assertThat(apply(readOn(page.contents(), last(page), 2))).isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
     void contents_underATransaction_lockWhatIsReadAndEndWithIt() {
         write(base, "x", "0");
         long transaction = begin(FOREVER);
-        apply(new Command.Write(origin(), transaction, entry(FOREVER, base, "x", "own")));
+        apply(origin().asks(n -> new Request.Write(n, transaction, entry(FOREVER, base, "x", "own"))));
         write(base, "x", "2");
-        var page = page(
-                new Command.OpenContents(origin(), transaction, List.of(template(base, "x", null)), 1_000, FOREVER, 2));
+        var page = page(origin().asks(n ->
+                new Request.OpenContents(n, transaction, List.of(template(base, "x", null)), 1_000, FOREVER, 2)));
         assertThat(texts(page)).containsExactly("x,0", "x,own");
         assertThat(take(base, "x", null)).isEqualTo("x,2");
         assertThat(take(base, "x", null)).isEqualTo("nothing");
-        apply(new Command.Abort(origin(), transaction));
-        assertThat(apply(new Command.ReadContents(origin(), page.contents(), last(page), 2)))
-                .isInstanceOf(Outcome.Refused.class);
+        apply(origin().asks(n -> new Request.Abort(n, transaction)));
+        assertThat(apply(readOn(page.contents(), last(page), 2))).isInstanceOf(Outcome.Refused.class);
         assertThat(take(base, "x", null)).isEqualTo("x,0");
     }
 
@@ -107,11 +106,11 @@ class EngineBatchTest extends EngineScenario {
         for (int i = 0; i < 6; i++) {
             write(base, "x", "" + i);
         }
-        var page = page(new Command.OpenContents(origin(), 0, List.of(template(0)), 1_000, 3, 2));
-        page = page(new Command.ReadContents(origin(), page.contents(), last(page), 5));
+        var page = page(origin().asks(n -> new Request.OpenContents(n, 0, List.of(template(0)), 1_000, 3, 2)));
+        page = page(readOn(page.contents(), last(page), 5));
         assertThat(texts(page)).containsExactly("x,2");
         assertThat(page.last()).isTrue();
-        page = page(new Command.OpenContents(origin(), 0, List.of(template(0)), 1_000, 3, 5));
+        page = page(origin().asks(n -> new Request.OpenContents(n, 0, List.of(template(0)), 1_000, 3, 5)));
         assertThat(page.contents()).isZero();
         assertThat(texts(page)).hasSize(3);
     }
@@ -134,7 +133,7 @@ class EngineBatchTest extends EngineScenario {
     @Test
     void range_thatWaits_getsTheFirstEntryInIt() {
         var template = ranged(null, Comparison.GREATER, "m");
-        apply(new Command.Match(origin(), MatchKind.TAKE, 0, template, FOREVER, 0));
+        apply(origin().asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, FOREVER, 0)));
         write(base, "x", "l");
         write(base, "x", null);
         write(base, "x", "mm");
@@ -142,7 +141,7 @@ class EngineBatchTest extends EngineScenario {
     }
 
     private String ranged(MatchKind kind, String key, Comparison comparison, String value) {
-        return text(apply(new Command.Match(origin(), kind, 0, ranged(key, comparison, value), 0, 0)));
+        return text(apply(origin().asks(n -> new Request.Match(n, kind, 0, ranged(key, comparison, value), 0, 0))));
     }
 
     private Template ranged(String key, Comparison comparison, String value) {
@@ -151,7 +150,7 @@ class EngineBatchTest extends EngineScenario {
     }
 
     private Outcome takeBatch(List<Template> templates, long timeout, long most) {
-        return apply(new Command.TakeBatch(origin(), 0, templates, timeout, most));
+        return apply(origin().asks(n -> new Request.TakeBatch(n, 0, templates, timeout, most)));
     }
 
     private Outcome.ContentsPage page(Command command) {
@@ -160,5 +159,9 @@ class EngineBatchTest extends EngineScenario {
 
     private static long last(Outcome.ContentsPage page) {
         return page.entries().get(page.entries().size() - 1).entryId();
+    }
+
+    private Command readOn(long contents, long after, int count) {
+        return origin().asks(n -> new Request.ReadContents(n, contents, after, count));
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -14,6 +13,7 @@ import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 /** Who hears of what (JavaSpaces specification JS.2.7, JavaSpace05.registerForAvailabilityEvent). */
@@ -40,7 +40,7 @@ class EngineEventsTest extends EngineScenario {
         assertThat(take(MatchKind.TAKE, transaction, base, "x", null)).isEqualTo("x,1");
         write(base, "z", "3");
         assertThat(told()).containsExactly(outside + ":1", inside + ":3", elsewhere + ":1 visible z,3");
-        apply(new Command.Commit(origin(), transaction, List.of(entry(FOREVER, base, "v", "4"))));
+        apply(origin().asks(n -> new Request.Commit(n, transaction, List.of(entry(FOREVER, base, "v", "4")))));
         assertThat(told())
                 .containsExactly(
                         outside + ":2", elsewhere + ":2 visible y,2", outside + ":3", elsewhere + ":3 visible v,4");
@@ -57,7 +57,7 @@ class EngineEventsTest extends EngineScenario {
         long transaction = begin(FOREVER);
         take(MatchKind.READ, transaction, base, "x", null);
         take(MatchKind.TAKE, transaction, base, "x", null);
-        apply(new Command.Abort(origin(), transaction));
+        apply(origin().asks(n -> new Request.Abort(n, transaction)));
         assertThat(events).containsExactly(available + ":1 visible x,1", visible + ":1 visible x,1");
     }
 
@@ -71,9 +71,9 @@ class EngineEventsTest extends EngineScenario {
         long within = register(EventKind.AVAILABLE, second, template(base, null, null));
         take(MatchKind.READ, first, base, "x", null);
         take(MatchKind.READ, second, base, "x", null);
-        apply(new Command.Commit(origin(), first, List.of()));
+        apply(origin().asks(n -> new Request.Commit(n, first, List.of())));
         assertThat(told()).containsExactly(within + ":1 x,1");
-        apply(new Command.Abort(origin(), second));
+        apply(origin().asks(n -> new Request.Abort(n, second)));
         assertThat(told()).containsExactly(available + ":1 x,1");
     }
 
@@ -86,7 +86,7 @@ class EngineEventsTest extends EngineScenario {
         long registration = register(EventKind.AVAILABLE, 0, template(base, null, null));
         session = other;
         assertThat(take(base, "x", null)).isEqualTo("x,1");
-        apply(new Command.TakeBatch(origin(), 0, List.of(template(base, null, null)), 0, 5));
+        apply(origin().asks(n -> new Request.TakeBatch(n, 0, List.of(template(base, null, null)), 0, 5)));
         now += 600;
         session = mine;
         apply(new PlainCommand.RenewSession(mine));
@@ -95,18 +95,18 @@ class EngineEventsTest extends EngineScenario {
 
     @Test
     void registration_afterItsLease_hearsNothing() {
-        long registration = id(
-                apply(new Command.Register(origin(), 0, EventKind.WRITTEN, List.of(template(base, null, null)), 100)));
+        long registration = id(apply(origin().asks(
+                        n -> new Request.Register(n, 0, EventKind.WRITTEN, List.of(template(base, null, null)), 100))));
         long mine = session;
         session = open(2, 10_000);
-        apply(new Command.RenewLease(origin(), LeaseKind.REGISTRATION, registration, 200));
+        apply(origin().asks(n -> new Request.RenewLease(n, LeaseKind.REGISTRATION, registration, 200)));
         session = mine;
         now += 150;
         write(base, "x", "1");
         now += 100;
         write(base, "x", "2");
         assertThat(events).containsExactly(registration + ":1");
-        assertThat(apply(new Command.CancelLease(origin(), LeaseKind.REGISTRATION, registration)))
+        assertThat(apply(origin().asks(n -> new Request.CancelLease(n, LeaseKind.REGISTRATION, registration))))
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Refusal.UNKNOWN_LEASE));
@@ -146,7 +146,7 @@ class EngineEventsTest extends EngineScenario {
     }
 
     private long register(EventKind kind, long transaction, Template... templates) {
-        return id(apply(new Command.Register(origin(), transaction, kind, List.of(templates), FOREVER)));
+        return id(apply(origin().asks(n -> new Request.Register(n, transaction, kind, List.of(templates), FOREVER))));
     }
 
     private static long id(Outcome outcome) {
@@ -154,6 +154,6 @@ class EngineEventsTest extends EngineScenario {
     }
 
     private void writeUnder(long transaction, String... fields) {
-        apply(new Command.Write(origin(), transaction, entry(FOREVER, base, fields)));
+        apply(origin().asks(n -> new Request.Write(n, transaction, entry(FOREVER, base, fields))));
     }
 }

@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -19,6 +18,7 @@ import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapReference;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.HeapRequest;
 import org.junit.jupiter.api.Test;
 
 /** Images of heaps with everything that there can be in one. */
@@ -27,7 +27,7 @@ class EngineHeapImageTest extends HeapScenario {
     private long epoch;
 
     private void fill() {
-        apply(new HeapCommand.FindHeap(origin(), "scene", new HeapId(1, 1), 5_000));
+        apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", new HeapId(1, 1), 5_000)));
         epoch = news(step(session)
                         .object(1, "a.Point", slot(0, "x"), new HeapPart(1, HeapReference.to(2)), slot(2, "z"))
                         .change(new HeapChange.Made(

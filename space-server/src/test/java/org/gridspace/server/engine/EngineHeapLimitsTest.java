@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapChange;
@@ -19,6 +18,7 @@ import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapReference;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.HeapStretch;
+import org.gridspace.wire.HeapRequest;
 import org.junit.jupiter.api.Test;
 
 /** Large heaps, hostile steps, and arrays that come and go. */
@@ -182,7 +182,9 @@ class EngineHeapLimitsTest extends HeapScenario {
         assertThat(read(2, version, 0)).isEqualTo(content);
         HeapNews after = news(
                 step(session).write(2, new HeapPart(2 << 20, new byte[] {5})).then(NOTHING));
-        refused(new HeapCommand.ReadHeap(origin(), new HeapReading(HEAP, 2, version, 0, 0)), Refusal.NODE_CHANGED);
+        refused(
+                origin().asks(n -> new HeapRequest.ReadHeap(n, new HeapReading(HEAP, 2, version, 0, 0))),
+                Refusal.NODE_CHANGED);
         var changed = (HeapNews.Changed)
                 news(step(b).since(news.epoch()).want(2, version).then(NOTHING))
                         .nodes()
@@ -191,8 +193,8 @@ class EngineHeapLimitsTest extends HeapScenario {
                 .hasSize(1)
                 .first()
                 .satisfies(part -> assertThat(part.at()).isEqualTo(2 << 20));
-        var stretch = (Outcome.HeapRead)
-                apply(new HeapCommand.ReadHeap(origin(), new HeapReading(HEAP, 2, after.epoch(), version, 0)));
+        var stretch = (Outcome.HeapRead) apply(
+                origin().asks(n -> new HeapRequest.ReadHeap(n, new HeapReading(HEAP, 2, after.epoch(), version, 0))));
         assertThat(stretch.stretch().parts()).hasSize(1);
         assertThat(stretch.stretch().next()).isEqualTo(content.length);
     }
@@ -222,7 +224,8 @@ class EngineHeapLimitsTest extends HeapScenario {
         int stretches = 0;
         do {
             var reading = new HeapReading(HEAP, node, version, since, next);
-            HeapStretch stretch = ((Outcome.HeapRead) apply(new HeapCommand.ReadHeap(origin(), reading))).stretch();
+            HeapStretch stretch =
+                    ((Outcome.HeapRead) apply(origin().asks(n -> new HeapRequest.ReadHeap(n, reading)))).stretch();
             read = next == 0 ? new byte[stretch.length()] : read;
             for (HeapPart part : stretch.parts()) {
                 System.arraycopy(part.bytes(), 0, read, part.at(), part.bytes().length);

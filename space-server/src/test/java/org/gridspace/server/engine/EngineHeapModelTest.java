@@ -12,7 +12,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -26,6 +25,7 @@ import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapReference;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.HeapRequest;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -189,7 +189,7 @@ class EngineHeapModelTest {
         }
 
         private void send(HeapProcess process, HeapStep step) {
-            var request = new HeapCommand.Sync(new Command.Origin(process.session, ++sequence), step);
+            var request = new Command.Origin(process.session, ++sequence).asks(n -> new HeapRequest.Sync(n, step));
             waiting.put(sequence, new Sent(process, step));
             process.sends(step);
             long number = sequence;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -17,6 +16,8 @@ import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.HeapRequest;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 /** Steps in a heap, one situation at a time. */
@@ -76,7 +77,7 @@ class EngineHeapTest extends HeapScenario {
         long timed = blocked(step(b).then(new HeapStep.Enter(1, 100)));
         long withdrawn = blocked(step(b).then(enter(1)));
         news(step(session).object(2, "a.Point", slot(0, "x")).then(NOTHING));
-        apply(new Command.Withdraw(new Command.Origin(b, ++sequence), withdrawn));
+        apply(new Command.Origin(b, ++sequence).asks(n -> new Request.Withdraw(n, withdrawn)));
         now += 100;
         apply(new ServiceCommand.Tick());
         for (long each : new long[] {timed, withdrawn}) {
@@ -141,7 +142,7 @@ class EngineHeapTest extends HeapScenario {
 
     @Test
     void step_repeated_hasTheSameTokenAndTheNewsOfNow() {
-        HeapCommand.Sync request =
+        Command.OfSession request =
                 step(session).object(1, "a.Point", slot(0, "x")).then(enter(1));
         HeapNews before = news(request);
         news(step(b).object(2, "a.Point", slot(0, "y")).then(NOTHING));
@@ -151,8 +152,8 @@ class EngineHeapTest extends HeapScenario {
         long waiting = blocked(step(b).then(enter(1)));
         news(step(session).held(before.token()).release(1, before.token()).then(NOTHING));
         HeapNews granted = laterNews(waiting);
-        var again = new HeapCommand.Sync(
-                new Command.Origin(b, waiting), step(b).then(enter(1)).step());
+        var again =
+                new Command.Origin(b, waiting).asks(n -> new HeapRequest.Sync(n, Asked.stepOf(step(b).then(enter(1)))));
         assertThat(news(again).token()).isEqualTo(granted.token());
     }
 
@@ -277,17 +278,17 @@ class EngineHeapTest extends HeapScenario {
     @Test
     void find_makesAHeapOnce_andItsNameGoesWithIt() {
         var one = new HeapId(1, 1);
-        assertThat(apply(new HeapCommand.FindHeap(origin(), "scene", one, 1_000)))
+        assertThat(apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", one, 1_000))))
                 .isEqualTo(new Outcome.HeapIs(one));
         var other = new HeapId(2, 2);
-        assertThat(apply(new HeapCommand.FindHeap(origin(), "scene", other, 1_000)))
+        assertThat(apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", other, 1_000))))
                 .isEqualTo(new Outcome.HeapIs(one));
         now += 1_000;
-        assertThat(apply(new HeapCommand.FindHeap(origin(), "scene", other, 1_000)))
+        assertThat(apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", other, 1_000))))
                 .isEqualTo(new Outcome.HeapIs(other));
-        refused(new HeapCommand.FindHeap(origin(), "else", other, 1_000), Refusal.BAD_REQUEST);
-        refused(new HeapCommand.FindHeap(origin(), "", one, 1_000), Refusal.BAD_REQUEST);
-        refused(new HeapCommand.FindHeap(origin(), "else", one, 0), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new HeapRequest.FindHeap(n, "else", other, 1_000)), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new HeapRequest.FindHeap(n, "", one, 1_000)), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new HeapRequest.FindHeap(n, "else", one, 0)), Refusal.BAD_REQUEST);
     }
 
     @Test
@@ -295,9 +296,8 @@ class EngineHeapTest extends HeapScenario {
         var old = new SpaceEngine(7);
         var opened = (Outcome.SessionOpened)
                 old.apply(new ServiceCommand.OpenSession(new SessionId(1, 1), 1_000), 1, (request, outcome) -> {});
-        Command step = new HeapCommand.Sync(
-                new Command.Origin(opened.session(), 1),
-                step(session).then(NOTHING).step());
+        Command step = new Command.Origin(opened.session(), 1)
+                .asks(n -> new HeapRequest.Sync(n, Asked.stepOf(step(session).then(NOTHING))));
         assertThat(old.apply(step, 1, (request, outcome) -> {})).isInstanceOf(Outcome.Refused.class);
     }
 
@@ -317,7 +317,7 @@ class EngineHeapTest extends HeapScenario {
     @Test
     void end_ofANamedHeap_leavesItToOthers() {
         var id = new HeapId(3, 4);
-        apply(new HeapCommand.FindHeap(origin(), "scene", id, LEASE));
+        apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", id, LEASE)));
         news(step(session).in(id, 0).object(1, "a.Point", slot(0, "x")).then(new HeapStep.End()));
         assertThat(texts(news(step(b).in(id, 0).then(NOTHING)))).containsExactly("1=0:x");
     }

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -24,6 +23,7 @@ import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 /** What a careless or ill-willed client could try: many shapes, many waits, numbers at the edges, huge types. */
@@ -119,7 +119,7 @@ class EngineHostileTest extends EngineScenario {
     void write_amongTenThousandRegistrations_looksAtItsOwnOnly() {
         for (int i = 0; i < 10_000; i++) {
             var templates = List.of(template(base, "key" + i, null));
-            apply(new Command.Register(origin(), 0, EventKind.WRITTEN, templates, FOREVER));
+            apply(origin().asks(n -> new Request.Register(n, 0, EventKind.WRITTEN, templates, FOREVER)));
         }
         assertThat(registrationsFor("none")).isEmpty();
         assertThat(registrationsFor("key777")).hasSize(1);
@@ -161,9 +161,11 @@ class EngineHostileTest extends EngineScenario {
         for (int i = 0; i <= ALL; i++) {
             templates.add(new Template(wide, pack(template(i, i))));
         }
-        assertThat(apply(new Command.TakeBatch(origin(), 0, templates, 0, 1))).isInstanceOf(Outcome.FoundBatch.class);
+        assertThat(apply(origin().asks(n -> new Request.TakeBatch(n, 0, templates, 0, 1))))
+                .isInstanceOf(Outcome.FoundBatch.class);
         templates.add(template(base, "x", null));
-        assertThat(apply(new Command.TakeBatch(origin(), 0, templates, 0, 1))).isInstanceOf(Outcome.Refused.class);
+        assertThat(apply(origin().asks(n -> new Request.TakeBatch(n, 0, templates, 0, 1))))
+                .isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
@@ -230,9 +232,9 @@ class EngineHostileTest extends EngineScenario {
     void entry_overTheSizeLimit_isRefused() {
         byte[] most = wellFormed(PackedFields.MAX_BYTES);
         byte[] tooMuch = wellFormed(PackedFields.MAX_BYTES + 1);
-        assertThat(apply(new Command.Write(origin(), 0, new NewEntry(base, most, FOREVER))))
+        assertThat(apply(origin().asks(n -> new Request.Write(n, 0, new NewEntry(base, most, FOREVER)))))
                 .isInstanceOf(Outcome.Written.class);
-        assertThat(apply(new Command.Write(origin(), 0, new NewEntry(base, tooMuch, FOREVER))))
+        assertThat(apply(origin().asks(n -> new Request.Write(n, 0, new NewEntry(base, tooMuch, FOREVER)))))
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Refusal.BAD_REQUEST));

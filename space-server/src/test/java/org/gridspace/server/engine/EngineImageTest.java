@@ -24,6 +24,7 @@ import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -85,14 +86,17 @@ class EngineImageTest {
         assertThat(Witness.retold(restored)).isEqualTo(Witness.retold(original));
         List<Command> further = List.of(
                 new ServiceCommand.AttachSession(new SessionId(2, 2), 0),
-                new Command.Write(new Command.Origin(1, 1_000), 0, EngineScenario.entry(FOREVER, 1, "C", "5")),
+                new Command.Origin(1, 1_000)
+                        .asks(n -> new Request.Write(n, 0, EngineScenario.entry(FOREVER, 1, "C", "5"))),
                 new ServiceCommand.OpenSession(new SessionId(5, 5), 1_000),
                 new ServiceCommand.Adopted(2, new SessionId(5, 5)),
-                new Command.Write(new Command.Origin(1, 1_001), 0, EngineScenario.entry(FOREVER, 1, "C", "6")),
+                new Command.Origin(1, 1_001)
+                        .asks(n -> new Request.Write(n, 0, EngineScenario.entry(FOREVER, 1, "C", "6"))),
                 new OutsideCommand.Told(RichState.SHARED + 3, 0),
                 new OutsideCommand.Voted(RichState.SHARED + 3, 0, OutsideCommand.Vote.PREPARED),
                 new OutsideCommand.EndForeign("m", 77, true),
-                new Command.Write(new Command.Origin(4, 1_002), 0, EngineScenario.entry(FOREVER, 1, "J", "none")),
+                new Command.Origin(4, 1_002)
+                        .asks(n -> new Request.Write(n, 0, EngineScenario.entry(FOREVER, 1, "J", "none"))),
                 new PlainCommand.TakeCensus(),
                 new ServiceCommand.BeginTerm(1));
         long now = 2_000;
@@ -180,12 +184,13 @@ class EngineImageTest {
                 boolean writes = i < 15_000 || random.nextInt(8) == 0;
                 var origin = new Command.Origin(1, ++sequence);
                 var fields = EngineScenario.template(1, null, null);
+                String value = "v" + i;
                 Command command = writes
-                        ? new Command.Write(origin, 0, EngineScenario.entry(1_000_000, 1, "k", "v" + i))
+                        ? origin.asks(n -> new Request.Write(n, 0, EngineScenario.entry(1_000_000, 1, "k", value)))
                         : i % 3 == 0
-                                ? new Command.RenewLease(
-                                        origin, LeaseKind.ENTRY, 1 + random.nextInt((int) sequence), 2_000_000)
-                                : new Command.Match(origin, MatchKind.TAKE, 0, fields, 0, 0);
+                                ? origin.asks(n -> new Request.RenewLease(
+                                        n, LeaseKind.ENTRY, 1 + random.nextInt((int) n), 2_000_000))
+                                : origin.asks(n -> new Request.Match(n, MatchKind.TAKE, 0, fields, 0, 0));
                 engine.apply(command, sequence, (request, outcome) -> {});
                 engine.apply(
                         new PlainCommand.Acknowledge(1, sequence, new long[0]), sequence, (request, outcome) -> {});

@@ -15,6 +15,7 @@ import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 /** Each limit refuses what goes beyond it, changes nothing by that, and gives way again. */
@@ -75,9 +76,9 @@ class EngineLimitsTest extends EngineScenario {
         write(base, "x", "1");
         long transaction = begin(1_000);
         begin(1_000);
-        assertLimit(apply(new Command.Begin(origin(), 0, 1_000)));
+        assertLimit(apply(origin().asks(n -> new Request.Begin(n, 0, 1_000))));
         assertLimit(apply(match(MatchKind.TAKE, 0, 0, 500, base, "x", null)));
-        apply(new Command.Abort(origin(), transaction));
+        apply(origin().asks(n -> new Request.Abort(n, transaction)));
         acknowledgeAll();
         assertThat(text(apply(match(MatchKind.TAKE, 0, 0, 500, base, "x", null))))
                 .isEqualTo("x,1");
@@ -90,7 +91,7 @@ class EngineLimitsTest extends EngineScenario {
         }
         assertLimit(apply(match(MatchKind.TAKE, 0, 100, 0, base, "x", null)));
         assertThat(take(base, "x", null)).isEqualTo("nothing");
-        apply(new Command.Withdraw(origin(), 1));
+        apply(origin().asks(n -> new Request.Withdraw(n, 1)));
         blocked(MatchKind.TAKE, 0, 0, base, "x", null);
     }
 
@@ -100,9 +101,9 @@ class EngineLimitsTest extends EngineScenario {
             write(base, "x", "" + i);
         }
         blocked(MatchKind.TAKE, 0, 0, base, "y", null);
-        assertLimit(apply(new Command.Write(origin(), 0, entry(FOREVER, base, "x", "9"))));
+        assertLimit(apply(origin().asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "x", "9")))));
         assertLimit(apply(match(MatchKind.TAKE, 0, 0, 0, base, "x", null)));
-        assertThat(apply(new Command.Withdraw(origin(), RECEIPTS))).isEqualTo(new Outcome.Done());
+        assertThat(apply(origin().asks(n -> new Request.Withdraw(n, RECEIPTS)))).isEqualTo(new Outcome.Done());
         assertLimit(apply(match(MatchKind.TAKE, 0, 0, 0, base, "x", null))); // its outcome is kept, too
         acknowledgeAll();
         assertThat(take(base, "x", null)).isEqualTo("x,0");
@@ -123,12 +124,12 @@ class EngineLimitsTest extends EngineScenario {
 
     @Test
     void outcome_thatIsKept_isRepeatedEvenAtTheLimit() {
-        Command first = new Command.Write(origin(), 0, entry(FOREVER, base, "x", "1"));
+        Command first = origin().asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "x", "1")));
         Outcome written = apply(first);
         for (int i = 1; i < RECEIPTS; i++) {
             write(base, "x", "1");
         }
-        assertLimit(apply(new Command.Write(origin(), 0, entry(FOREVER, base, "x", "1"))));
+        assertLimit(apply(origin().asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "x", "1")))));
         assertThat(apply(first)).isEqualTo(written);
     }
 
@@ -138,21 +139,22 @@ class EngineLimitsTest extends EngineScenario {
             assertThat(apply(registration())).isInstanceOf(Outcome.Registered.class);
         }
         assertLimit(apply(registration()));
-        apply(new Command.CancelLease(origin(), LeaseKind.REGISTRATION, 1));
+        apply(origin().asks(n -> new Request.CancelLease(n, LeaseKind.REGISTRATION, 1)));
         acknowledgeAll();
         assertThat(apply(registration())).isInstanceOf(Outcome.Registered.class);
     }
 
     @Test
     void matchSets_beyondTheLimit_areRefusedUntilOneEnds() {
-        apply(new Command.WriteBatch(origin(), 0, Collections.nCopies(BATCH, entry(FOREVER, base, "x", "1"))));
+        apply(origin().asks(
+                        n -> new Request.WriteBatch(n, 0, Collections.nCopies(BATCH, entry(FOREVER, base, "x", "1")))));
         acknowledgeAll();
         for (int i = 0; i < MATCH_SETS; i++) {
             assertThat(apply(matchSet())).isInstanceOf(Outcome.ContentsPage.class);
             acknowledgeAll();
         }
         assertLimit(apply(matchSet()));
-        apply(new Command.CancelLease(origin(), LeaseKind.CONTENTS, 1));
+        apply(origin().asks(n -> new Request.CancelLease(n, LeaseKind.CONTENTS, 1)));
         acknowledgeAll();
         assertThat(apply(matchSet())).isInstanceOf(Outcome.ContentsPage.class);
     }
@@ -161,7 +163,7 @@ class EngineLimitsTest extends EngineScenario {
     void templateBytes_beyondTheLimit_letNoMoreWait() {
         blocked(MatchKind.TAKE, 0, 0, base, "x".repeat(TEMPLATE_BYTES), null);
         assertLimit(apply(match(MatchKind.TAKE, 0, 100, 0, base, "x", null)));
-        apply(new Command.Withdraw(origin(), 1));
+        apply(origin().asks(n -> new Request.Withdraw(n, 1)));
         blocked(MatchKind.TAKE, 0, 0, base, "x", null);
     }
 
@@ -182,29 +184,30 @@ class EngineLimitsTest extends EngineScenario {
 
     @Test
     void batch_beyondTheLimit_staysForTheNext() {
-        assertThat(apply(new Command.WriteBatch(
-                        origin(), 0, Collections.nCopies(BATCH + 1, entry(FOREVER, base, "x", "1")))))
+        assertThat(apply(origin().asks(n ->
+                        new Request.WriteBatch(n, 0, Collections.nCopies(BATCH + 1, entry(FOREVER, base, "x", "1"))))))
                 .isInstanceOf(Outcome.Refused.class);
-        apply(new Command.WriteBatch(origin(), 0, Collections.nCopies(BATCH, entry(FOREVER, base, "x", "1"))));
+        apply(origin().asks(
+                        n -> new Request.WriteBatch(n, 0, Collections.nCopies(BATCH, entry(FOREVER, base, "x", "1")))));
         acknowledgeAll();
         write(base, "x", "v".repeat(BATCH_BYTES));
         write(base, "x", "2");
         var take = List.of(template(base, "x", null));
         acknowledgeAll();
-        assertThat(texts(apply(new Command.TakeBatch(origin(), 0, take, 0, FOREVER))))
+        assertThat(texts(apply(origin().asks(n -> new Request.TakeBatch(n, 0, take, 0, FOREVER)))))
                 .containsExactly("x,1", "x,1", "x,1", "x,1");
         acknowledgeAll();
-        assertThat(texts(apply(new Command.TakeBatch(origin(), 0, take, 0, FOREVER))))
+        assertThat(texts(apply(origin().asks(n -> new Request.TakeBatch(n, 0, take, 0, FOREVER)))))
                 .containsExactly("x," + "v".repeat(BATCH_BYTES));
     }
 
     private Command registration() {
         var templates = List.of(template(base, "x", null));
-        return new Command.Register(origin(), 0, EventKind.AVAILABLE, templates, FOREVER);
+        return origin().asks(n -> new Request.Register(n, 0, EventKind.AVAILABLE, templates, FOREVER));
     }
 
     private Command matchSet() {
-        return new Command.OpenContents(origin(), 0, List.of(template(0)), FOREVER, FOREVER, 1);
+        return origin().asks(n -> new Request.OpenContents(n, 0, List.of(template(0)), FOREVER, FOREVER, 1));
     }
 
     private void acknowledgeAll() {

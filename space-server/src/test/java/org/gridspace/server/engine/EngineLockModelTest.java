@@ -23,6 +23,7 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,9 +59,9 @@ class EngineLockModelTest {
         private SpaceEngine engine = new SpaceEngine(3);
         private final ReferenceLocks reference = new ReferenceLocks();
         private final Map<Command.Origin, Outcome> completed = new HashMap<>();
-        private final List<Command.Guard> granted = new ArrayList<>();
+        private final List<Request.Guard> granted = new ArrayList<>();
         private final Map<Command.Origin, String> asked = new HashMap<>();
-        private final Map<Command.AcquireLock, Outcome> acquired = new HashMap<>();
+        private final Map<Command.OfSession, Outcome> acquired = new HashMap<>();
         private final Set<String> written = new HashSet<>();
         private final Map<Long, List<String>> underTransaction = new HashMap<>();
         private final ArrayDeque<String> last = new ArrayDeque<>();
@@ -198,7 +199,7 @@ class EngineLockModelTest {
             Lock lock = reference.lock(name);
             check(token > highest && !news.contains(token), "token %d after %d", token, highest);
             news.add(token);
-            granted.add(new Command.Guard(name, token));
+            granted.add(new Request.Guard(name, token));
             if (reference.parties.containsKey(origin.session())) { // else it was closed by the same command
                 check(lock.holder == origin.session(), "%s has %s", origin, name);
                 lock.token = token;
@@ -228,7 +229,7 @@ class EngineLockModelTest {
             long session = party().number;
             String name = pick(NAMES);
             long timeout = random.nextInt(3) == 0 ? 0 : random.nextBoolean() ? Long.MAX_VALUE : 1 + random.nextInt(800);
-            var command = new Command.AcquireLock(origin(session), name, timeout);
+            var command = origin(session).asks(n -> new Request.AcquireLock(n, name, timeout));
             asked.put(command.origin(), name);
             Outcome outcome = apply(command, session);
             acquired.put(command, outcome);
@@ -253,28 +254,29 @@ class EngineLockModelTest {
         }
 
         /** One that holds a lock, more often than not, and the guard that it has or had. */
-        private Command.Guard guard() {
+        private Request.Guard guard() {
             if (granted.isEmpty()) {
-                return new Command.Guard("a", 1);
+                return new Request.Guard("a", 1);
             }
             int back = random.nextInt(random.nextInt(4) == 0 ? granted.size() : Math.min(4, granted.size()));
             return granted.get(granted.size() - 1 - back);
         }
 
-        private long holderOf(Command.Guard guard) {
+        private long holderOf(Request.Guard guard) {
             Lock lock = reference.lock(guard.lock());
             return lock.holder != 0 && lock.token == guard.token() ? lock.holder : 0;
         }
 
-        private long holderOrAnybody(Command.Guard guard) {
+        private long holderOrAnybody(Request.Guard guard) {
             long holder = holderOf(guard);
             return holder == 0 || random.nextInt(8) == 0 ? party().number : holder;
         }
 
         private void release() {
-            Command.Guard guard = guard();
+            Request.Guard guard = guard();
             long session = holderOrAnybody(guard);
-            Outcome outcome = apply(new Command.ReleaseLock(origin(session), guard.lock(), guard.token()), session);
+            Outcome outcome =
+                    apply(origin(session).asks(n -> new Request.ReleaseLock(n, guard.lock(), guard.token())), session);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
             } else if (holderOf(guard) != session) {
@@ -287,14 +289,15 @@ class EngineLockModelTest {
         }
 
         private void await() {
-            Command.Guard guard = guard();
+            Request.Guard guard = guard();
             long session = holderOrAnybody(guard);
             long timeout = random.nextBoolean() ? Long.MAX_VALUE : 1 + random.nextInt(600);
             String condition = pick(CONDITIONS);
             Command.Origin origin = origin(session);
             asked.put(origin, guard.lock());
-            Outcome outcome =
-                    apply(new Command.AwaitSignal(origin, guard.lock(), guard.token(), condition, timeout), session);
+            Outcome outcome = apply(
+                    origin.asks(n -> new Request.AwaitSignal(n, guard.lock(), guard.token(), condition, timeout)),
+                    session);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
             } else if (holderOf(guard) != session) {
@@ -310,12 +313,13 @@ class EngineLockModelTest {
         }
 
         private void signal() {
-            Command.Guard guard = guard();
+            Request.Guard guard = guard();
             long session = holderOrAnybody(guard);
             boolean all = random.nextBoolean();
             String condition = pick(CONDITIONS);
-            Outcome outcome =
-                    apply(new Command.Signal(origin(session), guard.lock(), guard.token(), condition, all), session);
+            Outcome outcome = apply(
+                    origin(session).asks(n -> new Request.Signal(n, guard.lock(), guard.token(), condition, all)),
+                    session);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
             } else if (holderOf(guard) != session) {
@@ -338,7 +342,8 @@ class EngineLockModelTest {
             }
             Waiter waiter = lock.waiters.get(random.nextInt(lock.waiters.size()));
             long session = waiter.origin.session();
-            Outcome outcome = apply(new Command.Withdraw(origin(session), waiter.origin.sequence()), session);
+            Outcome outcome =
+                    apply(origin(session).asks(n -> new Request.Withdraw(n, waiter.origin.sequence())), session);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
                 return;
@@ -372,7 +377,8 @@ class EngineLockModelTest {
 
         private void repeat(Party party, Waiter waiter) {
             Outcome outcome = apply(
-                    new Command.AcquireLock(waiter.origin, asked.get(waiter.origin), Long.MAX_VALUE), party.number);
+                    waiter.origin.asks(n -> new Request.AcquireLock(n, asked.get(waiter.origin), Long.MAX_VALUE)),
+                    party.number);
             if (!reference.parties.containsKey(party.number)) {
                 settled(outcome, null);
             } else if (isWaiting(waiter)) {
@@ -408,12 +414,12 @@ class EngineLockModelTest {
         }
 
         private void write() {
-            Command.Guard guard = guard();
+            Request.Guard guard = guard();
             long session = party().number;
             String value = "v" + ++nextValue;
-            var write =
-                    new Command.Write(origin(session), 0, EngineScenario.entry(Long.MAX_VALUE, type, value, "", ""));
-            Outcome outcome = apply(new Command.Guarded(List.of(guard), write), session);
+            var write = origin(session)
+                    .asks(n -> new Request.Write(n, 0, EngineScenario.entry(Long.MAX_VALUE, type, value, "", "")));
+            Outcome outcome = apply(Asked.guarded(List.of(guard), write), session);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
                 return;
@@ -428,9 +434,9 @@ class EngineLockModelTest {
         }
 
         private void writeUnderTransaction() {
-            Command.Guard guard = guard();
+            Request.Guard guard = guard();
             long session = party().number;
-            Outcome begun = apply(new Command.Begin(origin(session), 0, Long.MAX_VALUE), session);
+            Outcome begun = apply(origin(session).asks(n -> new Request.Begin(n, 0, Long.MAX_VALUE)), session);
             if (!reference.parties.containsKey(session)) {
                 settled(begun, null);
                 return;
@@ -440,9 +446,10 @@ class EngineLockModelTest {
             reference.transactions.put(transaction, new HashSet<>());
             reference.ownerOf.put(transaction, session);
             String value = "v" + ++nextValue;
-            var write = new Command.Write(
-                    origin(session), transaction, EngineScenario.entry(Long.MAX_VALUE, type, value, "", ""));
-            Outcome outcome = apply(new Command.Guarded(List.of(guard), write), session);
+            var write = origin(session)
+                    .asks(n -> new Request.Write(
+                            n, transaction, EngineScenario.entry(Long.MAX_VALUE, type, value, "", "")));
+            Outcome outcome = apply(Asked.guarded(List.of(guard), write), session);
             underTransaction.put(transaction, new ArrayList<>());
             if (holderOf(guard) == 0) {
                 refused(outcome, Refusal.LOCK_LOST);
@@ -461,7 +468,7 @@ class EngineLockModelTest {
             long transaction = pick(List.copyOf(underTransaction.keySet()));
             long session = reference.ownerOf.get(transaction);
             List<String> values = underTransaction.remove(transaction);
-            Outcome outcome = apply(new Command.Commit(origin(session), transaction, List.of()), session);
+            Outcome outcome = apply(origin(session).asks(n -> new Request.Commit(n, transaction, List.of())), session);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
                 return;

@@ -15,6 +15,7 @@ import org.gridspace.server.engine.session.LockTokens;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,8 +46,12 @@ class EngineLockTest extends EngineScenario {
         int type = define(LockTokens.TYPE);
         assertThat(take(type, null, null)).isEqualTo("nothing");
         var entry = (Outcome.Found) apply(match(MatchKind.READ, 0, 0, 0, type, null, null));
-        refused(new Command.CancelLease(origin(), LeaseKind.ENTRY, entry.entryId()), Refusal.UNKNOWN_LEASE);
-        refused(new Command.RenewLease(origin(), LeaseKind.ENTRY, entry.entryId(), 1), Refusal.UNKNOWN_LEASE);
+        refused(
+                origin().asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, entry.entryId())),
+                Refusal.UNKNOWN_LEASE);
+        refused(
+                origin().asks(n -> new Request.RenewLease(n, LeaseKind.ENTRY, entry.entryId(), 1)),
+                Refusal.UNKNOWN_LEASE);
         long transaction = begin(FOREVER);
         assertThat(take(MatchKind.READ, transaction, type, null, null)).isNotEqualTo("nothing");
         assertThat(take(MatchKind.TAKE, transaction, type, null, null)).isEqualTo("nothing");
@@ -68,7 +73,7 @@ class EngineLockTest extends EngineScenario {
     @Test
     void tokens_grow_whateverTheLock_andWithTime() {
         long first = granted(acquire(session, FOREVER));
-        long other = granted(apply(new Command.AcquireLock(origin(), "other", 0)));
+        long other = granted(apply(origin().asks(n -> new Request.AcquireLock(n, "other", 0))));
         assertThat(other).isGreaterThan(first);
         apply(release(session, first));
         now += 5;
@@ -78,7 +83,7 @@ class EngineLockTest extends EngineScenario {
 
     @Test
     void acquire_repeated_hasTheSameToken_andItsEndIsntUndone() {
-        Command request = new Command.AcquireLock(origin(), SCENE, FOREVER);
+        Command request = origin().asks(n -> new Request.AcquireLock(n, SCENE, FOREVER));
         long token = granted(apply(request));
         assertThat(granted(apply(request))).isEqualTo(token);
         Command release = release(session, token);
@@ -98,7 +103,7 @@ class EngineLockTest extends EngineScenario {
         long withdrawn = sequence;
         acquire(c, FOREVER);
         long last = sequence;
-        apply(new Command.Withdraw(new Command.Origin(b, ++sequence), withdrawn));
+        apply(new Command.Origin(b, ++sequence).asks(n -> new Request.Withdraw(n, withdrawn)));
         now += 100;
         apply(new ServiceCommand.Tick());
         assertThat(completed).containsExactly(withdrawn + ":" + new Outcome.Withdrawn(), timed + ":nothing");
@@ -151,7 +156,7 @@ class EngineLockTest extends EngineScenario {
         long token = granted(acquire(session, FOREVER));
         refused(release(b, token), Refusal.LOCK_LOST);
         refused(release(session, token + 1), Refusal.LOCK_LOST);
-        refused(new Command.ReleaseLock(origin(), "other", token), Refusal.LOCK_LOST);
+        refused(origin().asks(n -> new Request.ReleaseLock(n, "other", token)), Refusal.LOCK_LOST);
         assertThat(apply(release(session, token))).isEqualTo(new Outcome.Done());
         refused(release(session, token), Refusal.LOCK_LOST);
     }
@@ -189,19 +194,19 @@ class EngineLockTest extends EngineScenario {
     @Test
     void guards_ofSeveralLocks_allCount() {
         long token = granted(acquire(session, FOREVER));
-        long other = granted(apply(new Command.AcquireLock(origin(), "other", 0)));
-        var guards = List.of(new Command.Guard(SCENE, token), new Command.Guard("other", other));
-        assertThat(apply(new Command.Guarded(guards, write()))).isInstanceOf(Outcome.Written.class);
-        apply(new Command.ReleaseLock(origin(), "other", other));
-        refused(new Command.Guarded(guards, write()), Refusal.LOCK_LOST);
+        long other = granted(apply(origin().asks(n -> new Request.AcquireLock(n, "other", 0))));
+        var guards = List.of(new Request.Guard(SCENE, token), new Request.Guard("other", other));
+        assertThat(apply(Asked.guarded(guards, write()))).isInstanceOf(Outcome.Written.class);
+        apply(origin().asks(n -> new Request.ReleaseLock(n, "other", other)));
+        refused(Asked.guarded(guards, write()), Refusal.LOCK_LOST);
     }
 
     @Test
     void guard_ofWhatCantBeGuarded_isRefused() {
         long token = granted(acquire(session, FOREVER));
-        refused(guarded(token, new Command.Begin(origin(), 0, FOREVER)), Refusal.BAD_REQUEST);
+        refused(guarded(token, origin().asks(n -> new Request.Begin(n, 0, FOREVER))), Refusal.BAD_REQUEST);
         refused(guarded(token, (Command.OfSession) guarded(token, write())), Refusal.BAD_REQUEST);
-        refused(new Command.Guarded(List.of(), write()), Refusal.BAD_REQUEST);
+        refused(Asked.guarded(List.of(), write()), Refusal.BAD_REQUEST);
     }
 
     @Test
@@ -231,9 +236,9 @@ class EngineLockTest extends EngineScenario {
     void transaction_withAGuardedWrite_isAbortedWithTheHold() {
         long token = granted(acquire(session, FOREVER));
         long transaction = begin(FOREVER);
-        apply(guarded(token, new Command.Write(origin(), transaction, entry(FOREVER, base, "x", "y"))));
+        apply(guarded(token, origin().asks(n -> new Request.Write(n, transaction, entry(FOREVER, base, "x", "y")))));
         apply(release(session, token));
-        refused(new Command.Commit(origin(), transaction, List.of()), Refusal.UNKNOWN_TRANSACTION);
+        refused(origin().asks(n -> new Request.Commit(n, transaction, List.of())), Refusal.UNKNOWN_TRANSACTION);
         assertThat(take(base, null, null)).isEqualTo("nothing");
     }
 
@@ -241,8 +246,8 @@ class EngineLockTest extends EngineScenario {
     void transaction_committedBeforeTheEnd_stays() {
         long token = granted(acquire(session, FOREVER));
         long transaction = begin(FOREVER);
-        apply(guarded(token, new Command.Write(origin(), transaction, entry(FOREVER, base, "x", "y"))));
-        assertThat(apply(guarded(token, new Command.Commit(origin(), transaction, List.of()))))
+        apply(guarded(token, origin().asks(n -> new Request.Write(n, transaction, entry(FOREVER, base, "x", "y")))));
+        assertThat(apply(guarded(token, origin().asks(n -> new Request.Commit(n, transaction, List.of())))))
                 .isInstanceOf(Outcome.Committed.class);
         apply(release(session, token));
         assertThat(take(base, null, null)).isEqualTo("x,y");
@@ -253,8 +258,9 @@ class EngineLockTest extends EngineScenario {
         long token = granted(acquire(session, FOREVER));
         long active = join(1);
         long prepared = join(2);
-        apply(guarded(token, new Command.Write(origin(), active, entry(FOREVER, base, "active", "y"))));
-        apply(guarded(token, new Command.Write(origin(), prepared, entry(FOREVER, base, "prepared", "y"))));
+        apply(guarded(token, origin().asks(n -> new Request.Write(n, active, entry(FOREVER, base, "active", "y")))));
+        apply(guarded(
+                token, origin().asks(n -> new Request.Write(n, prepared, entry(FOREVER, base, "prepared", "y")))));
         apply(new OutsideCommand.PrepareForeign("manager", 2, false));
         acquire(b, FOREVER);
         apply(release(session, token));
@@ -273,18 +279,20 @@ class EngineLockTest extends EngineScenario {
     void lingeringHold_andGuardedWait_areInTheImage() throws Exception {
         long token = granted(acquire(session, FOREVER));
         long prepared = join(2);
-        apply(guarded(token, new Command.Write(origin(), prepared, entry(FOREVER, base, "prepared", "y"))));
+        apply(guarded(
+                token, origin().asks(n -> new Request.Write(n, prepared, entry(FOREVER, base, "prepared", "y")))));
         apply(new OutsideCommand.PrepareForeign("manager", 2, false));
         apply(release(session, token));
         acquire(b, FOREVER);
-        long other = granted(apply(new Command.AcquireLock(origin(), "other", 0)));
+        long other = granted(apply(origin().asks(n -> new Request.AcquireLock(n, "other", 0))));
         var take = (Command.OfSession) match(MatchKind.TAKE, 0, FOREVER, 0, base, "x", null);
-        apply(new Command.Guarded(List.of(new Command.Guard("other", other)), take));
+        apply(Asked.guarded(List.of(new Request.Guard("other", other)), take));
         SpaceEngine again = Images.restore(Images.of(engine), new FieldHash(9), EngineLimits.DEFAULT);
         SpaceInvariants.check(again);
         assertThat(Images.of(again)).isEqualTo(Images.of(engine));
         Command[] further = {
-            new OutsideCommand.EndForeign("manager", 2, true), new Command.ReleaseLock(origin(), "other", other)
+            new OutsideCommand.EndForeign("manager", 2, true),
+            origin().asks(n -> new Request.ReleaseLock(n, "other", other))
         };
         for (Command each : further) {
             assertThat(Witness.apply(again, each, now)).isEqualTo(Witness.apply(engine, each, now));
@@ -294,7 +302,7 @@ class EngineLockTest extends EngineScenario {
 
     private long join(long id) {
         long number = (1L << 41) + id;
-        apply(new Command.Enlist(origin(), number, new byte[] {1}, id));
+        apply(origin().asks(n -> new Request.Enlist(n, number, id, new byte[] {1})));
         apply(new OutsideCommand.ManagerIs(number, "manager"));
         apply(new OutsideCommand.Joined(number));
         return number;
@@ -335,7 +343,7 @@ class EngineLockTest extends EngineScenario {
     void await_withdrawn_wantsTheLockAgain() {
         long token = granted(acquire(session, FOREVER));
         await(session, token, FOREVER);
-        apply(new Command.Withdraw(origin(), sequence - 1));
+        apply(origin().asks(n -> new Request.Withdraw(n, sequence - 1)));
         assertThat(completed)
                 .hasSize(1)
                 .first()
@@ -381,36 +389,37 @@ class EngineLockTest extends EngineScenario {
 
     @Test
     void names_outOfBounds_areRefused() {
-        refused(new Command.AcquireLock(origin(), "", 0), Refusal.BAD_REQUEST);
-        refused(new Command.AcquireLock(origin(), "x".repeat(257), 0), Refusal.BAD_REQUEST);
-        refused(new Command.AcquireLock(origin(), SCENE, -1), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.AcquireLock(n, "", 0)), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.AcquireLock(n, "x".repeat(257), 0)), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.AcquireLock(n, SCENE, -1)), Refusal.BAD_REQUEST);
         long token = granted(acquire(session, 0));
-        refused(new Command.AwaitSignal(origin(), SCENE, token, "", 1), Refusal.BAD_REQUEST);
-        refused(new Command.AwaitSignal(origin(), SCENE, token, FULL, 0), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.AwaitSignal(n, SCENE, token, "", 1)), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.AwaitSignal(n, SCENE, token, FULL, 0)), Refusal.BAD_REQUEST);
     }
 
     private Outcome acquire(long of, long timeout) {
-        return apply(new Command.AcquireLock(new Command.Origin(of, ++sequence), SCENE, timeout));
+        return apply(new Command.Origin(of, ++sequence).asks(n -> new Request.AcquireLock(n, SCENE, timeout)));
     }
 
     private Command release(long of, long token) {
-        return new Command.ReleaseLock(new Command.Origin(of, ++sequence), SCENE, token);
+        return new Command.Origin(of, ++sequence).asks(n -> new Request.ReleaseLock(n, SCENE, token));
     }
 
     private Outcome await(long of, long token, long timeout) {
-        return apply(new Command.AwaitSignal(new Command.Origin(of, ++sequence), SCENE, token, FULL, timeout));
+        return apply(
+                new Command.Origin(of, ++sequence).asks(n -> new Request.AwaitSignal(n, SCENE, token, FULL, timeout)));
     }
 
     private Command signal(long of, long token, boolean all) {
-        return new Command.Signal(new Command.Origin(of, ++sequence), SCENE, token, FULL, all);
+        return new Command.Origin(of, ++sequence).asks(n -> new Request.Signal(n, SCENE, token, FULL, all));
     }
 
     private Command.OfSession write() {
-        return new Command.Write(origin(), 0, entry(FOREVER, base, "x", "y"));
+        return origin().asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "x", "y")));
     }
 
     private static Command guarded(long token, Command.OfSession request) {
-        return new Command.Guarded(List.of(new Command.Guard(SCENE, token)), request);
+        return Asked.guarded(List.of(new Request.Guard(SCENE, token)), request);
     }
 
     private void refused(Command command, Refusal reason) {

@@ -18,6 +18,7 @@ import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -69,7 +70,7 @@ abstract class EngineScenario {
     }
 
     long begin(long leaseMillis) {
-        return ((Outcome.Begun) apply(new Command.Begin(origin(), 0, leaseMillis))).transaction();
+        return ((Outcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 0, leaseMillis)))).transaction();
     }
 
     void write(int type, String... fields) {
@@ -77,7 +78,7 @@ abstract class EngineScenario {
     }
 
     void write(long lease, int type, String... fields) {
-        assertThat(apply(new Command.Write(origin(), 0, entry(lease, type, fields))))
+        assertThat(apply(origin().asks(n -> new Request.Write(n, 0, entry(lease, type, fields)))))
                 .isInstanceOf(Outcome.Written.class);
     }
 
@@ -97,11 +98,12 @@ abstract class EngineScenario {
     /** A client that has come back repeats a request that waits. */
     void repeat(long of, long waiting) {
         var template = new Template(base, pack(null, null));
-        apply(new Command.Match(new Command.Origin(of, waiting), MatchKind.TAKE, 0, template, FOREVER, 0));
+        apply(new Command.Origin(of, waiting).asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, FOREVER, 0)));
     }
 
     Command match(MatchKind kind, long transaction, long timeout, long hold, int type, String... fields) {
-        return new Command.Match(origin(), kind, transaction, new Template(type, pack(fields)), timeout, hold);
+        return origin().asks(
+                        n -> new Request.Match(n, kind, transaction, new Template(type, pack(fields)), timeout, hold));
     }
 
     Command.Origin origin() {

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.work.ScopeGate;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.HeapRequest;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,21 +24,21 @@ class EngineScopeHeapTest extends ScopeScenario {
         apply(new ServiceCommand.RaiseLevel(2));
     }
 
-    private static HeapCommand.Sync step(Command.Origin origin, HeapStep.Wait then) {
-        return new HeapCommand.Sync(
-                origin, new HeapStep(HEAP, 1_000_000, 0, List.of(), List.of(), List.of(), List.of(), then, List.of()));
+    private static Command.OfSession step(Command.Origin origin, HeapStep.Wait then) {
+        return origin.asks(n -> new HeapRequest.Sync(
+                n, new HeapStep(HEAP, 1_000_000, 0, List.of(), List.of(), List.of(), List.of(), then, List.of())));
     }
 
     @Test
     void heap_thatATaskKnows_isUsedAndNeitherMadeNorProlonged() {
         assertRefused(apply(step(inside(), new HeapStep.Nothing())), Refusal.UNKNOWN_HEAP);
-        assertOutOfScope(apply(new HeapCommand.FindHeap(inside(), "scene", HEAP, 1_000)));
-        apply(new HeapCommand.FindHeap(origin(), "scene", HEAP, 1_000));
+        assertOutOfScope(apply(inside().asks(n -> new HeapRequest.FindHeap(n, "scene", HEAP, 1_000))));
+        apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", HEAP, 1_000)));
         assertOutOfScope(apply(step(inside(), new HeapStep.End())));
         Outcome entered = apply(step(inside(), new HeapStep.Enter(1, 0)));
         assertThat(((Outcome.Synced) entered).news().token()).isPositive();
         assertThat(apply(step(origin(), new HeapStep.Enter(1, 1)))).isEqualTo(new Outcome.Blocked());
-        apply(new Command.Abort(origin(), hold));
+        apply(origin().asks(n -> new Request.Abort(n, hold)));
         assertThat(completed).hasSize(1).first().asString().contains("Synced");
     }
 
@@ -54,16 +55,17 @@ class EngineScopeHeapTest extends ScopeScenario {
     @Test
     void task_whateverItCallsItself_isOneHolderAsLongAsItsSession() {
         apply(new ServiceCommand.RaiseLevel(3));
-        apply(new HeapCommand.FindHeap(origin(), "scene", HEAP, 1_000));
+        apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", HEAP, 1_000)));
         var holders = engine.state().heaps().get(HEAP).collector().holders();
 
         for (long name = 1; name <= 3; name++) {
-            apply(new HeapCommand.Sync(
-                    inside(), step(inside(), new HeapStep.Nothing()).step().of(name)));
+            long holder = name;
+            apply(inside().asks(n -> new HeapRequest.Sync(
+                    n, Asked.stepOf(step(inside(), new HeapStep.Nothing())).of(holder))));
         }
         assertThat(holders.all()).singleElement().matches(holder -> holder.number() < 0);
 
-        apply(new Command.Abort(origin(), hold));
+        apply(origin().asks(n -> new Request.Abort(n, hold)));
         assertThat(holders.all()).isEmpty();
     }
 }

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.gridspace.entry.EntryType;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -24,6 +23,7 @@ import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 /** How scoped sessions begin and end, and how much they may have. */
@@ -32,7 +32,7 @@ class EngineScopeLifeTest extends ScopeScenario {
     void opening_withoutATakenEntry_isRefused() {
         assertRefused(openScope(7, begin(1_000), "job"), Refusal.BAD_REQUEST);
         assertRefused(openScope(7, 4711, "job"), Refusal.UNKNOWN_TRANSACTION);
-        long shared = ((Outcome.Begun) apply(new Command.Begin(origin(), 1L << 41, 1_000))).transaction();
+        long shared = ((Outcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 1L << 41, 1_000)))).transaction();
         write(task, "A", "2");
         assertThat(take(MatchKind.TAKE, shared, task, "A", "2")).isEqualTo("A,2");
         assertRefused(openScope(7, shared, "job"), Refusal.UNKNOWN_TRANSACTION);
@@ -72,7 +72,7 @@ class EngineScopeLifeTest extends ScopeScenario {
 
     @Test
     void opening_repeatedUnderItsNumber_opensOne() {
-        var request = new Command.OpenScope(origin(), new SessionId(7, 7), 10_000, hold, "job", LONGEST);
+        var request = origin().asks(n -> new Request.OpenScope(n, 7, 7, 10_000, hold, "job", LONGEST));
         assertThat(apply(request)).isEqualTo(new Outcome.Done());
         assertThat(apply(request)).isEqualTo(new Outcome.Done());
         assertThat(engine.state().sessions().size()).isEqualTo(3);
@@ -92,7 +92,7 @@ class EngineScopeLifeTest extends ScopeScenario {
     @Test
     void holdCommitted_endsTheScope_andWhatItTookStaysTaken() {
         beBusy();
-        apply(new Command.Commit(origin(), hold, List.of()));
+        apply(origin().asks(n -> new Request.Commit(n, hold, List.of())));
         assertEnded();
         assertThat(left()).containsExactly("A,under", "B,other");
     }
@@ -100,14 +100,14 @@ class EngineScopeLifeTest extends ScopeScenario {
     @Test
     void holdAborted_endsTheScope_andWhatItTookComesBack() {
         beBusy();
-        apply(new Command.Abort(origin(), hold));
+        apply(origin().asks(n -> new Request.Abort(n, hold)));
         assertEnded();
         assertThat(left()).containsExactly("A,taken", "A,under", "B,other");
     }
 
     @Test
     void holdExpired_endsTheScope() {
-        apply(new Command.RenewLease(origin(), LeaseKind.TRANSACTION, hold, 500));
+        apply(origin().asks(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, hold, 500)));
         beBusy();
         now += 500;
         apply(new ServiceCommand.Tick());
@@ -130,7 +130,7 @@ class EngineScopeLifeTest extends ScopeScenario {
         apply(new PlainCommand.CloseSession(scoped));
         assertEnded();
         assertThat(left()).containsExactly("A,taken", "A,under", "B,other");
-        assertThat(apply(new Command.Abort(origin(), hold))).isEqualTo(new Outcome.Done());
+        assertThat(apply(origin().asks(n -> new Request.Abort(n, hold)))).isEqualTo(new Outcome.Done());
     }
 
     @Test
@@ -150,7 +150,8 @@ class EngineScopeLifeTest extends ScopeScenario {
         now += 1_000;
         apply(new ServiceCommand.Tick());
         assertEnded();
-        assertThat(apply(new Command.Commit(origin(), hold, List.of()))).isInstanceOf(Outcome.Committed.class);
+        assertThat(apply(origin().asks(n -> new Request.Commit(n, hold, List.of()))))
+                .isInstanceOf(Outcome.Committed.class);
     }
 
     @Test
@@ -166,10 +167,11 @@ class EngineScopeLifeTest extends ScopeScenario {
     @Test
     void detachedAndAttached_theOutcomesAreTheSame() {
         write(note, "A", "1");
-        var take = new Command.Match(inside(), MatchKind.TAKE, 0, template(scopedNote, "A", null), 0, 0);
-        var write = new Command.Write(inside(), 0, entry(FOREVER, scopedNote, "A", "2"));
-        var begin = new Command.Begin(inside(), 0, 1_000);
-        var wait = new Command.Match(inside(), MatchKind.TAKE, 0, template(scopedTask, "A", null), FOREVER, 0);
+        var take = inside().asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template(scopedNote, "A", null), 0, 0));
+        var write = inside().asks(n -> new Request.Write(n, 0, entry(FOREVER, scopedNote, "A", "2")));
+        var begin = inside().asks(n -> new Request.Begin(n, 0, 1_000));
+        var wait = inside().asks(
+                        n -> new Request.Match(n, MatchKind.TAKE, 0, template(scopedTask, "A", null), FOREVER, 0));
         var found = (Outcome.Found) apply(take);
         Outcome written = apply(write);
         Outcome begun = apply(begin);
@@ -191,7 +193,7 @@ class EngineScopeLifeTest extends ScopeScenario {
     @Test
     void entries_areBounded_andThoseThatAreGoneDontCount() {
         var batch = new ArrayList<>(Collections.nCopies(ScopeQuota.MOST_ENTRIES, entry(9_999, scopedNote, "A", "x")));
-        var all = new Command.WriteBatch(inside(), 0, batch);
+        var all = inside().asks(n -> new Request.WriteBatch(n, 0, batch));
         assertThat(apply(all)).isInstanceOf(Outcome.WrittenBatch.class);
         assertRefused(writeInside(scopedNote, "A", "one more"), Refusal.LIMIT);
         assertThat(apply(all)).as("repeated").isInstanceOf(Outcome.WrittenBatch.class);
@@ -212,10 +214,8 @@ class EngineScopeLifeTest extends ScopeScenario {
             assertThat(writeInside(scopedNote, "A", large)).isInstanceOf(Outcome.Written.class);
         }
         assertRefused(writeInside(scopedNote, "A", large), Refusal.LIMIT);
-        var commit = new Command.Commit(
-                inside(),
-                ((Outcome.Begun) apply(new Command.Begin(inside(), 0, 1_000))).transaction(),
-                List.of(entry(FOREVER, scopedNote, "A", large)));
+        long begun = ((Outcome.Begun) apply(inside().asks(n -> new Request.Begin(n, 0, 1_000)))).transaction();
+        var commit = inside().asks(n -> new Request.Commit(n, begun, List.of(entry(FOREVER, scopedNote, "A", large))));
         assertRefused(apply(commit), Refusal.LIMIT);
         assertThat(writeInside(scopedNote, "A", "small")).isInstanceOf(Outcome.Written.class);
     }
@@ -229,11 +229,12 @@ class EngineScopeLifeTest extends ScopeScenario {
         assertRefused(matchInside(MatchKind.READ, FOREVER, scopedNote, "A", "x"), Refusal.LIMIT);
         assertThat(text(matchInside(MatchKind.READ, 0, scopedNote, "A", "x"))).isEqualTo("nothing");
         for (int i = 0; i < ScopeGate.MOST_TRANSACTIONS; i++) {
-            assertThat(apply(new Command.Begin(inside(), 0, 1_000))).isInstanceOf(Outcome.Begun.class);
+            assertThat(apply(inside().asks(n -> new Request.Begin(n, 0, 1_000))))
+                    .isInstanceOf(Outcome.Begun.class);
         }
-        assertRefused(apply(new Command.Begin(inside(), 0, 1_000)), Refusal.LIMIT);
+        assertRefused(apply(inside().asks(n -> new Request.Begin(n, 0, 1_000))), Refusal.LIMIT);
         var templates = Collections.nCopies(ScopeGate.MOST_TEMPLATES + 1, template(scopedNote, "A", null));
-        assertRefused(apply(new Command.TakeBatch(inside(), 0, templates, 0, 10)), Refusal.LIMIT);
+        assertRefused(apply(inside().asks(n -> new Request.TakeBatch(n, 0, templates, 0, 10))), Refusal.LIMIT);
     }
 
     @Test
@@ -243,9 +244,9 @@ class EngineScopeLifeTest extends ScopeScenario {
         }
         var ranged =
                 new Template(scopedNote, pack("A", null), List.of(new Condition(1, Comparison.AT_LEAST, bytes("n3"))));
-        Outcome batch = apply(new Command.TakeBatch(inside(), 0, List.of(ranged), 0, 100));
+        Outcome batch = apply(inside().asks(n -> new Request.TakeBatch(n, 0, List.of(ranged), 0, 100)));
         assertThat(texts(batch)).hasSize(ScopeGate.MOST_BY_RANGE).allMatch(text -> text.compareTo("A,n3") >= 0);
-        var all = new Command.TakeBatch(inside(), 0, List.of(template(scopedNote, "A", null)), 0, 100);
+        var all = inside().asks(n -> new Request.TakeBatch(n, 0, List.of(template(scopedNote, "A", null)), 0, 100));
         assertThat(texts(apply(all))).hasSize(10 - ScopeGate.MOST_BY_RANGE);
     }
 
@@ -326,7 +327,7 @@ class EngineScopeLifeTest extends ScopeScenario {
         for (int i = 0; i < 20; i++) {
             write(type, entry);
         }
-        assertThat(apply(new Command.Match(inside(), MatchKind.READ, 0, ranged, 0, 0)))
+        assertThat(apply(inside().asks(n -> new Request.Match(n, MatchKind.READ, 0, ranged, 0, 0))))
                 .isInstanceOf(Outcome.Found.class);
         assertThat(node.part(0).ordered()).isEmpty();
     }
@@ -342,9 +343,10 @@ class EngineScopeLifeTest extends ScopeScenario {
         write(note, "B", "other");
         assertThat(text(matchInside(MatchKind.TAKE, 0, scopedNote, "A", "taken")))
                 .isEqualTo("A,taken");
-        long own = ((Outcome.Begun) apply(new Command.Begin(inside(), 0, 100_000))).transaction();
-        apply(new Command.Write(inside(), own, entry(FOREVER, scopedNote, "A", "written")));
-        var taking = new Command.Match(inside(), MatchKind.TAKE, own, template(scopedNote, "A", "under"), 0, 0);
+        long own = ((Outcome.Begun) apply(inside().asks(n -> new Request.Begin(n, 0, 100_000)))).transaction();
+        apply(inside().asks(n -> new Request.Write(n, own, entry(FOREVER, scopedNote, "A", "written"))));
+        var taking =
+                inside().asks(n -> new Request.Match(n, MatchKind.TAKE, own, template(scopedNote, "A", "under"), 0, 0));
         assertThat(text(apply(taking))).isEqualTo("A,under");
         assertThat(matchInside(MatchKind.TAKE, FOREVER, scopedNote, "A", "never"))
                 .isEqualTo(new Outcome.Blocked());

@@ -12,6 +12,7 @@ import org.gridspace.server.engine.session.ScopeLedger;
 import org.gridspace.server.engine.work.ScopeGate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,7 @@ class EngineScopeLockTest extends ScopeScenario {
     }
 
     private Outcome acquire(long of, long timeout) {
-        return apply(new Command.AcquireLock(inside(of), SCENE, timeout));
+        return apply(inside(of).asks(n -> new Request.AcquireLock(n, SCENE, timeout)));
     }
 
     private static long granted(Outcome outcome) {
@@ -41,7 +42,7 @@ class EngineScopeLockTest extends ScopeScenario {
     }
 
     private Outcome release(long of, long token) {
-        return apply(new Command.ReleaseLock(inside(of), SCENE, token));
+        return apply(inside(of).asks(n -> new Request.ReleaseLock(n, SCENE, token)));
     }
 
     @Test
@@ -49,7 +50,7 @@ class EngineScopeLockTest extends ScopeScenario {
         long token = granted(acquire(scoped, 0));
         assertThat(acquire(sibling, 0)).isEqualTo(new Outcome.NothingFound());
         granted(acquire(stranger, 0));
-        granted(apply(new Command.AcquireLock(origin(), SCENE, 0)));
+        granted(apply(origin().asks(n -> new Request.AcquireLock(n, SCENE, 0))));
         assertThat(acquire(sibling, FOREVER)).isEqualTo(new Outcome.Blocked());
         assertThat(release(scoped, token)).isEqualTo(new Outcome.Done());
         assertThat(completed).hasSize(1).first().asString().contains("LockGranted");
@@ -59,7 +60,7 @@ class EngineScopeLockTest extends ScopeScenario {
     void lock_isFreeWhenTheHoldEnds() {
         granted(acquire(scoped, 0));
         acquire(sibling, FOREVER);
-        apply(new Command.Abort(origin(), hold));
+        apply(origin().asks(n -> new Request.Abort(n, hold)));
         assertThat(completed).hasSize(1).first().asString().contains("LockGranted");
     }
 
@@ -101,27 +102,28 @@ class EngineScopeLockTest extends ScopeScenario {
         long token = granted(acquire(scoped, 0));
         assertRefused(release(sibling, token), Refusal.LOCK_LOST);
         assertRefused(release(stranger, token), Refusal.LOCK_LOST);
-        granted(apply(new Command.AcquireLock(origin(), "other", 0)));
-        long common = granted(apply(new Command.AcquireLock(origin(), SCENE, 0)));
+        granted(apply(origin().asks(n -> new Request.AcquireLock(n, "other", 0))));
+        long common = granted(apply(origin().asks(n -> new Request.AcquireLock(n, SCENE, 0))));
         assertThat(common).isNotEqualTo(token);
         assertRefused(release(scoped, common), Refusal.LOCK_LOST);
-        assertRefused(apply(new Command.ReleaseLock(origin(), SCENE, token)), Refusal.LOCK_LOST);
+        assertRefused(apply(origin().asks(n -> new Request.ReleaseLock(n, SCENE, token))), Refusal.LOCK_LOST);
     }
 
     @Test
     void everythingElseAboutLocks_isOutOfScope() {
         long token = granted(acquire(scoped, 0));
-        assertOutOfScope(apply(new Command.AwaitSignal(inside(), SCENE, token, "full", 1)));
-        assertOutOfScope(apply(new Command.Signal(inside(), SCENE, token, "full", true)));
-        var write = new Command.Write(inside(), 0, entry(FOREVER, scopedNote, "A", "guarded"));
-        assertOutOfScope(apply(new Command.Guarded(List.of(new Command.Guard(SCENE, token)), write)));
+        assertOutOfScope(apply(inside().asks(n -> new Request.AwaitSignal(n, SCENE, token, "full", 1))));
+        assertOutOfScope(apply(inside().asks(n -> new Request.Signal(n, SCENE, token, "full", true))));
+        var write = inside().asks(n -> new Request.Write(n, 0, entry(FOREVER, scopedNote, "A", "guarded")));
+        assertOutOfScope(apply(Asked.guarded(List.of(new Request.Guard(SCENE, token)), write)));
     }
 
     @Test
     void locks_areBounded_forEachScopeByItself() {
         for (int i = 0; i < ScopeLedger.MOST_LOCKS; i++) {
             Command.Origin request = inside();
-            granted(apply(new Command.AcquireLock(request, "lock " + i, 0)));
+            String lock = "lock " + i;
+            granted(apply(request.asks(n -> new Request.AcquireLock(n, lock, 0))));
             apply(new PlainCommand.Acknowledge(scoped, request.sequence(), new long[0]));
         }
         assertRefused(acquire(sibling, 0), Refusal.LIMIT);
@@ -143,12 +145,12 @@ class EngineScopeLockTest extends ScopeScenario {
         long token = granted(acquire(scoped, 0));
         granted(acquire(stranger, 0));
         acquire(sibling, FOREVER);
-        granted(apply(new Command.AcquireLock(origin(), SCENE, 0)));
+        granted(apply(origin().asks(n -> new Request.AcquireLock(n, SCENE, 0))));
         byte[] image = Images.of(engine);
         SpaceEngine restored = Images.restore(image, new FieldHash(5), EngineLimits.DEFAULT);
         SpaceInvariants.check(restored);
         assertThat(Images.of(restored)).isEqualTo(image);
-        var release = new Command.ReleaseLock(inside(), SCENE, token);
+        var release = inside().asks(n -> new Request.ReleaseLock(n, SCENE, token));
         assertThat(Witness.apply(restored, release, now))
                 .isEqualTo(Witness.apply(engine, release, now))
                 .anyMatch(said -> said.contains("LockGranted"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
@@ -14,6 +15,7 @@ import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 /** What a scoped session may do, and what it is refused. */
@@ -30,8 +32,8 @@ class EngineScopeTest extends ScopeScenario {
         assertOutOfScope(writeInside(scopedNote, null, "hello"));
         assertOutOfScope(writeInside(defineIn(scoped, PLAIN), "hello"));
         assertRefused(writeInside(scopedNote, "A"), Refusal.BAD_REQUEST);
-        assertOutOfScope(apply(new Command.WriteBatch(
-                inside(), 0, List.of(entry(FOREVER, scopedNote, "A", "1"), entry(FOREVER, scopedNote, "B", "2")))));
+        assertOutOfScope(apply(inside().asks(n -> new Request.WriteBatch(
+                n, 0, List.of(entry(FOREVER, scopedNote, "A", "1"), entry(FOREVER, scopedNote, "B", "2"))))));
         assertThat(take(note, null, null)).isEqualTo("nothing");
         assertThat(take(plain, (String) null)).isEqualTo("nothing");
     }
@@ -52,12 +54,12 @@ class EngineScopeTest extends ScopeScenario {
             assertOutOfScope(matchInside(kind, 0, scopedNote, null, null));
             assertOutOfScope(matchInside(kind, FOREVER, scopedNote, "B", null));
             assertOutOfScope(matchInside(kind, 0, defineIn(scoped, PLAIN), (String) null));
-            assertOutOfScope(apply(new Command.Match(inside(), kind, 0, template(0), FOREVER, 0)));
+            assertOutOfScope(apply(inside().asks(n -> new Request.Match(n, kind, 0, template(0), FOREVER, 0))));
         }
-        assertOutOfScope(
-                apply(new Command.Match(inside(), MatchKind.TAKE, 0, template(scopedNote, "A", null), 0, 1_000)));
-        assertOutOfScope(apply(new Command.TakeBatch(
-                inside(), 0, List.of(template(scopedNote, "A", null), template(scopedNote, "B", null)), FOREVER, 10)));
+        assertOutOfScope(apply(inside().asks(
+                        n -> new Request.Match(n, MatchKind.TAKE, 0, template(scopedNote, "A", null), 0, 1_000))));
+        assertOutOfScope(apply(inside().asks(n -> new Request.TakeBatch(
+                n, 0, List.of(template(scopedNote, "A", null), template(scopedNote, "B", null)), FOREVER, 10))));
         assertThat(take(note, "B", null)).isEqualTo("B,theirs");
     }
 
@@ -113,19 +115,19 @@ class EngineScopeTest extends ScopeScenario {
         var refused = new ArrayList<Command>();
         refused.add(new PlainCommand.TakeCensus(scoped));
         refused.add(new PlainCommand.AcknowledgeEvents(scoped, 1));
-        refused.add(new Command.OpenContents(inside(), 0, templates, 1_000, 10, 10));
-        refused.add(new Command.ReadContents(inside(), 1, 0, 10));
-        refused.add(new Command.Register(inside(), 0, EventKind.WRITTEN, templates, 1_000));
-        refused.add(new Command.DeliverDirectly(inside(), 1, "", new byte[0], new byte[0]));
-        refused.add(new Command.InheritRegistrations(inside(), new SessionId(1, 1), 0));
-        refused.add(new Command.Begin(inside(), 1L << 41, 1_000));
-        refused.add(new Command.Enlist(inside(), 1L << 41, new byte[0], 1));
-        refused.add(new Command.Join(inside(), hold, new byte[0], 1));
-        refused.add(new Command.GetState(inside(), hold));
-        refused.add(new Command.Settle(inside(), hold, true, 0));
-        refused.add(new Command.OpenScope(inside(), new SessionId(9, 9), 1_000, hold, "job", 1_000));
-        refused.add(new Command.CancelLease(inside(), LeaseKind.CONTENTS, 1));
-        refused.add(new Command.RenewLease(inside(), LeaseKind.REGISTRATION, 1, 1_000));
+        refused.add(inside().asks(n -> new Request.OpenContents(n, 0, templates, 1_000, 10, 10)));
+        refused.add(inside().asks(n -> new Request.ReadContents(n, 1, 0, 10)));
+        refused.add(inside().asks(n -> new Request.Register(n, 0, EventKind.WRITTEN, templates, 1_000)));
+        refused.add(inside().asks(n -> new Request.DeliverDirectly(n, 1, "", new byte[0], new byte[0])));
+        refused.add(inside().asks(n -> new Request.InheritRegistrations(n, 1, 1, 0)));
+        refused.add(inside().asks(n -> new Request.Begin(n, 1L << 41, 1_000)));
+        refused.add(inside().asks(n -> new Request.Enlist(n, 1L << 41, 1, new byte[0])));
+        refused.add(inside().asks(n -> new Request.Join(n, hold, 1, new byte[0])));
+        refused.add(inside().asks(n -> new Request.GetState(n, hold)));
+        refused.add(inside().asks(n -> new Request.Settle(n, hold, true, 0)));
+        refused.add(inside().asks(n -> new Request.OpenScope(n, 9, 9, 1_000, hold, "job", 1_000)));
+        refused.add(inside().asks(n -> new Request.CancelLease(n, LeaseKind.CONTENTS, 1)));
+        refused.add(inside().asks(n -> new Request.RenewLease(n, LeaseKind.REGISTRATION, 1, 1_000)));
         refused.forEach(command -> assertOutOfScope(apply(command)));
         assertThat(apply(new ServiceCommand.AttachSession(new SessionId(9, 9), 0)))
                 .isInstanceOf(Outcome.Refused.class);
@@ -161,13 +163,15 @@ class EngineScopeTest extends ScopeScenario {
 
     @Test
     void transactions_ofTheSession_work() {
-        var begun = (Outcome.Begun) apply(new Command.Begin(inside(), 0, 1_000));
-        var first = new Command.Write(inside(), begun.transaction(), entry(FOREVER, scopedNote, "A", "1"));
+        var begun = (Outcome.Begun) apply(inside().asks(n -> new Request.Begin(n, 0, 1_000)));
+        var first = inside().asks(n -> new Request.Write(n, begun.transaction(), entry(FOREVER, scopedNote, "A", "1")));
         assertThat(apply(first)).isInstanceOf(Outcome.Written.class);
         assertThat(take(note, null, null)).isEqualTo("nothing");
-        var foreign = new Command.Commit(inside(), begun.transaction(), List.of(entry(9, scopedNote, "B", "2")));
+        var foreign =
+                inside().asks(n -> new Request.Commit(n, begun.transaction(), List.of(entry(9, scopedNote, "B", "2"))));
         assertOutOfScope(apply(foreign));
-        var last = new Command.Commit(inside(), begun.transaction(), List.of(entry(9, scopedNote, "A", "2")));
+        var last =
+                inside().asks(n -> new Request.Commit(n, begun.transaction(), List.of(entry(9, scopedNote, "A", "2"))));
         assertThat(((Outcome.Committed) apply(last)).entryIds()).hasSize(1);
         assertThat(take(note, null, null)).isEqualTo("A,1");
         assertThat(take(note, null, null)).isEqualTo("A,2");
@@ -175,21 +179,23 @@ class EngineScopeTest extends ScopeScenario {
 
     @Test
     void transactions_ofOthers_areUnknownWhateverTheirNumber() {
-        long shared = ((Outcome.Begun) apply(new Command.Begin(origin(), 1L << 41, 100_000))).transaction();
+        long shared =
+                ((Outcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 1L << 41, 100_000)))).transaction();
         var numbers = new ArrayList<>(List.of(shared, hold, begin(100_000), Long.MAX_VALUE));
         for (long number = 1; number < 100; number++) {
             numbers.add(number);
         }
         for (long number : numbers) {
             var template = template(scopedNote, "A", null);
-            assertUnknown(new Command.Commit(inside(), number, List.of()));
-            assertUnknown(new Command.Abort(inside(), number));
-            assertUnknown(new Command.Write(inside(), number, entry(9, scopedNote, "A", "1")));
-            assertUnknown(new Command.Match(inside(), MatchKind.READ, number, template, 0, 0));
-            assertUnknown(new Command.CancelLease(inside(), LeaseKind.TRANSACTION, number));
-            assertUnknown(new Command.RenewLease(inside(), LeaseKind.TRANSACTION, number, 1));
+            assertUnknown(inside().asks(n -> new Request.Commit(n, number, List.of())));
+            assertUnknown(inside().asks(n -> new Request.Abort(n, number)));
+            assertUnknown(inside().asks(n -> new Request.Write(n, number, entry(9, scopedNote, "A", "1"))));
+            assertUnknown(inside().asks(n -> new Request.Match(n, MatchKind.READ, number, template, 0, 0)));
+            assertUnknown(inside().asks(n -> new Request.CancelLease(n, LeaseKind.TRANSACTION, number)));
+            assertUnknown(inside().asks(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, number, 1)));
         }
-        assertThat(apply(new Command.Commit(origin(), hold, List.of()))).isInstanceOf(Outcome.Committed.class);
+        assertThat(apply(origin().asks(n -> new Request.Commit(n, hold, List.of()))))
+                .isInstanceOf(Outcome.Committed.class);
     }
 
     private void assertUnknown(Command command) {
@@ -202,9 +208,9 @@ class EngineScopeTest extends ScopeScenario {
         var written = (Outcome.Written) writeInside(scopedNote, "A", "1");
         assertThat(written.expiresAtMillis()).isEqualTo(now + LONGEST);
         now += 1_000;
-        Command renew = new Command.RenewLease(inside(), LeaseKind.ENTRY, written.entryId(), FOREVER);
+        Command renew = inside().asks(n -> new Request.RenewLease(n, LeaseKind.ENTRY, written.entryId(), FOREVER));
         assertThat(apply(renew)).isEqualTo(new Outcome.Granted(now + LONGEST));
-        assertThat(apply(new Command.CancelLease(inside(), LeaseKind.ENTRY, written.entryId())))
+        assertThat(apply(inside().asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, written.entryId()))))
                 .isEqualTo(new Outcome.Done());
         assertThat(take(note, "A", null)).isEqualTo("nothing");
     }
@@ -214,9 +220,13 @@ class EngineScopeTest extends ScopeScenario {
         write(note, "B", "1");
         write(note, "A", "2");
         write(plain, "3");
-        for (long number = 0; number < 1_000; number++) {
-            assertRefused(apply(new Command.CancelLease(inside(), LeaseKind.ENTRY, number)), Refusal.UNKNOWN_LEASE);
-            assertRefused(apply(new Command.RenewLease(inside(), LeaseKind.ENTRY, number, 1)), Refusal.UNKNOWN_LEASE);
+        for (long number : LongStream.range(0, 1_000).toArray()) {
+            assertRefused(
+                    apply(inside().asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, number))),
+                    Refusal.UNKNOWN_LEASE);
+            assertRefused(
+                    apply(inside().asks(n -> new Request.RenewLease(n, LeaseKind.ENTRY, number, 1))),
+                    Refusal.UNKNOWN_LEASE);
         }
         assertThat(take(note, null, null)).isEqualTo("B,1");
         assertThat(take(note, null, null)).isEqualTo("A,2");
@@ -229,11 +239,11 @@ class EngineScopeTest extends ScopeScenario {
         var found = (Outcome.Found) matchInside(MatchKind.READ, 0, scopedNote, "A", null);
         long reader = begin(100_000);
         assertThat(take(MatchKind.READ, reader, note, "A", null)).isEqualTo("A,x");
-        Command cancel = new Command.CancelLease(inside(), LeaseKind.ENTRY, found.entryId());
+        Command cancel = inside().asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, found.entryId()));
         assertRefused(apply(cancel), Refusal.UNKNOWN_LEASE);
         assertThat(take(MatchKind.TAKE, reader, note, "A", null)).isEqualTo("A,x");
         assertRefused(apply(cancel), Refusal.UNKNOWN_LEASE);
-        apply(new Command.Abort(origin(), reader));
+        apply(origin().asks(n -> new Request.Abort(n, reader)));
         assertThat(apply(cancel)).isEqualTo(new Outcome.Done());
     }
 

@@ -9,6 +9,7 @@ import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 class EngineTest extends EngineScenario {
@@ -57,7 +58,7 @@ class EngineTest extends EngineScenario {
         long transaction = begin(1_000);
         assertThat(take(MatchKind.TAKE, transaction, base, "x", null)).isEqualTo("x,1");
         assertThat(take(MatchKind.READ, 0, base, "x", null)).isEqualTo("x,2");
-        apply(new Command.Abort(origin(), transaction));
+        apply(origin().asks(n -> new Request.Abort(n, transaction)));
         assertThat(take(base, "x", null)).isEqualTo("x,1");
     }
 
@@ -67,7 +68,8 @@ class EngineTest extends EngineScenario {
         Outcome.Found held = (Outcome.Found) apply(match(MatchKind.TAKE, 0, 0, 500, base, null, null));
         blocked(MatchKind.TAKE, 0, 10_000, base, null, null);
         now += 500;
-        assertThat(apply(new Command.Commit(origin(), held.transaction(), List.of(entry(FOREVER, base, "r", "1")))))
+        assertThat(apply(origin().asks(n ->
+                        new Request.Commit(n, held.transaction(), List.of(entry(FOREVER, base, "r", "1"))))))
                 .isInstanceOf(Outcome.Refused.class);
         assertThat(completed).singleElement().asString().endsWith(":task,1");
         assertThat(take(0)).isEqualTo("nothing");
@@ -77,7 +79,8 @@ class EngineTest extends EngineScenario {
     void commit_withLastWrites_makesThemVisibleTogether() {
         write(base, "task", "1");
         Outcome.Found held = (Outcome.Found) apply(match(MatchKind.TAKE, 0, 0, 500, base, null, null));
-        apply(new Command.Commit(origin(), held.transaction(), List.of(entry(FOREVER, base, "result", "1"))));
+        apply(origin().asks(
+                        n -> new Request.Commit(n, held.transaction(), List.of(entry(FOREVER, base, "result", "1")))));
         now += 1_000;
         assertThat(take(0)).isEqualTo("result,1");
         assertThat(take(0)).isEqualTo("nothing");
@@ -147,11 +150,11 @@ class EngineTest extends EngineScenario {
         sequence = 5;
         blocked(MatchKind.TAKE, 0, 0, base, null, null);
         apply(new PlainCommand.DetachSession(session, 1));
-        apply(new Command.Write(new Command.Origin(other, 1), 0, entry(FOREVER, base, "x", "1")));
-        apply(new Command.Write(new Command.Origin(other, 2), 0, entry(FOREVER, base, "x", "2")));
+        apply(new Command.Origin(other, 1).asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "x", "1"))));
+        apply(new Command.Origin(other, 2).asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "x", "2"))));
         apply(new ServiceCommand.AttachSession(new SessionId(1, 1), 0));
         repeat(session, 6);
-        apply(new Command.Write(new Command.Origin(other, 3), 0, entry(FOREVER, base, "x", "3")));
+        apply(new Command.Origin(other, 3).asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "x", "3"))));
         assertThat(completed).containsExactly("6:x,1");
         repeat(session, 11);
         assertThat(completed).containsExactly("6:x,1", "11:x,2");
@@ -163,7 +166,7 @@ class EngineTest extends EngineScenario {
         long transaction = begin(5_000);
         take(MatchKind.TAKE, transaction, base, "x", null);
         blocked(MatchKind.TAKE_IF_EXISTS, 0, 9_000, base, "x", null);
-        apply(new Command.Commit(origin(), transaction, List.of()));
+        apply(origin().asks(n -> new Request.Commit(n, transaction, List.of())));
         assertThat(completed).singleElement().asString().endsWith("nothing");
         assertThat(text(apply(match(MatchKind.TAKE_IF_EXISTS, 0, 9_000, 0, base, "x", null))))
                 .isEqualTo("nothing");
@@ -177,7 +180,7 @@ class EngineTest extends EngineScenario {
         take(MatchKind.READ, reader, base, "x", null);
         take(MatchKind.READ, taker, base, "x", null);
         blocked(MatchKind.TAKE, taker, 9_000, base, "x", null);
-        apply(new Command.Abort(origin(), reader));
+        apply(origin().asks(n -> new Request.Abort(n, reader)));
         assertThat(completed).singleElement().asString().endsWith("x,1");
     }
 
@@ -201,7 +204,7 @@ class EngineTest extends EngineScenario {
         take(MatchKind.TAKE, other, base, "x", null);
         blocked(MatchKind.TAKE, mine, 9_000, base, "x", null);
         blocked(MatchKind.TAKE_IF_EXISTS, mine, 9_000, base, "x", null);
-        apply(new Command.Abort(origin(), other));
+        apply(origin().asks(n -> new Request.Abort(n, other)));
         assertThat(completed).containsExactly("5:x,1", "6:nothing");
     }
 
@@ -210,7 +213,7 @@ class EngineTest extends EngineScenario {
         long transaction = begin(5_000);
         blocked(MatchKind.TAKE, transaction, 9_000, base, "x", null);
         blocked(MatchKind.READ, transaction, 9_000, base, "x", null);
-        apply(new Command.Write(origin(), transaction, entry(FOREVER, base, "x", "1")));
+        apply(origin().asks(n -> new Request.Write(n, transaction, entry(FOREVER, base, "x", "1"))));
         assertThat(completed).containsExactly("3:x,1", "2:x,1");
     }
 
@@ -219,7 +222,7 @@ class EngineTest extends EngineScenario {
         long other = open(2, 60_000);
         apply(new PlainCommand.DetachSession(session, 1));
         blocked(MatchKind.TAKE, 0, 0, base, null, null);
-        apply(new Command.Write(new Command.Origin(other, 1), 0, entry(FOREVER, base, "x", "1")));
+        apply(new Command.Origin(other, 1).asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "x", "1"))));
         repeat(session, 1);
         assertThat(completed).isEmpty();
         apply(new ServiceCommand.AttachSession(new SessionId(1, 1), 0));
@@ -230,7 +233,7 @@ class EngineTest extends EngineScenario {
     @Test
     void readIfExists_whoseLastMatchExpires_endsBeforeTheCommandOfThatMoment() {
         long transaction = begin(5_000);
-        apply(new Command.Write(origin(), transaction, entry(100, base, "x", "1")));
+        apply(origin().asks(n -> new Request.Write(n, transaction, entry(100, base, "x", "1"))));
         blocked(MatchKind.READ_IF_EXISTS, 0, 9_000, base, "x", null);
         now += 100;
         write(base, "x", "2");
@@ -239,11 +242,12 @@ class EngineTest extends EngineScenario {
 
     @Test
     void command_withBadValues_isRefusedAndChangesNothing() {
-        assertThat(apply(new Command.Write(origin(), 0, entry(-5, base, "x", "1"))))
+        assertThat(apply(origin().asks(n -> new Request.Write(n, 0, entry(-5, base, "x", "1")))))
                 .isInstanceOf(Outcome.Refused.class);
-        assertThat(apply(new Command.Write(origin(), 0, entry(5, 99, "x", "1"))))
+        assertThat(apply(origin().asks(n -> new Request.Write(n, 0, entry(5, 99, "x", "1")))))
                 .isInstanceOf(Outcome.Refused.class);
-        assertThat(apply(new Command.Write(origin(), 0, entry(5, base, "x")))).isInstanceOf(Outcome.Refused.class);
+        assertThat(apply(origin().asks(n -> new Request.Write(n, 0, entry(5, base, "x")))))
+                .isInstanceOf(Outcome.Refused.class);
         assertThat(apply(match(MatchKind.TAKE, 0, -1, 0, base, "x", null))).isInstanceOf(Outcome.Refused.class);
         assertThat(apply(match(MatchKind.TAKE, 77, 0, 0, base, "x", null))).isInstanceOf(Outcome.Refused.class);
         assertThat(take(0)).isEqualTo("nothing");

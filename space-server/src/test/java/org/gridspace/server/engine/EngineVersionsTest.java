@@ -17,6 +17,7 @@ import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +55,7 @@ class EngineVersionsTest extends EngineScenario {
     }
 
     private Outcome takeBatch(long most, Template... templates) {
-        return apply(new Command.TakeBatch(origin(), 0, List.of(templates), 0, most));
+        return apply(origin().asks(n -> new Request.TakeBatch(n, 0, List.of(templates), 0, most)));
     }
 
     @Test
@@ -122,7 +123,7 @@ class EngineVersionsTest extends EngineScenario {
         write(old, "ada", "n6");
         write(old, "ada", "n1");
         var template = ranged(anyNew, 1, Comparison.AT_LEAST, "n3", "ada", null, null);
-        assertThat(text(apply(new Command.Match(origin(), MatchKind.TAKE, 0, template, 0, 0))))
+        assertThat(text(apply(origin().asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, 0, 0)))))
                 .isEqualTo("ada,n3");
         assertThat(texts(takeBatch(5, template))).containsExactly("ada,n4,-", "ada,n5,high", "ada,n6");
     }
@@ -148,7 +149,7 @@ class EngineVersionsTest extends EngineScenario {
         take(MatchKind.TAKE, transaction, anyOld, "ada", null);
         blocked(MatchKind.TAKE_IF_EXISTS, 0, 0, anyOld, "ada", null);
         long waits = sequence;
-        apply(new Command.Commit(origin(), transaction, List.of()));
+        apply(origin().asks(n -> new Request.Commit(n, transaction, List.of())));
         assertThat(completed).containsExactly(waits + ":nothing");
         assertThat(apply(match(MatchKind.TAKE_IF_EXISTS, 0, FOREVER, 0, anyOld, "ada", null)))
                 .isEqualTo(new Outcome.NothingFound());
@@ -157,11 +158,11 @@ class EngineVersionsTest extends EngineScenario {
     @Test
     void transaction_findsWhatItHasWrittenInAnotherVersion() {
         long transaction = begin(FOREVER);
-        apply(new Command.Write(origin(), transaction, entry(FOREVER, added, "ada", "1", "high")));
+        apply(origin().asks(n -> new Request.Write(n, transaction, entry(FOREVER, added, "ada", "1", "high"))));
         assertThat(take(anyOld, "ada", null)).isEqualTo("nothing");
         blocked(MatchKind.TAKE, transaction, 0, anyOld, "bob", null);
         long waits = sequence;
-        apply(new Command.Write(origin(), transaction, entry(FOREVER, added, "bob", "2", "low")));
+        apply(origin().asks(n -> new Request.Write(n, transaction, entry(FOREVER, added, "bob", "2", "low"))));
         assertThat(completed).containsExactly(waits + ":bob,2,low");
         assertThat(take(MatchKind.TAKE, transaction, anyOld, "ada", null)).isEqualTo("ada,1,high");
     }
@@ -173,17 +174,18 @@ class EngineVersionsTest extends EngineScenario {
             write(added, "ada", "" + (i + 1), "high");
         }
         List<Template> both = List.of(template(anyOld, null, null), template(anyNew, "ada", null, null));
-        var page = (Outcome.ContentsPage) apply(new Command.OpenContents(origin(), 0, both, FOREVER, FOREVER, 4));
+        var page = (Outcome.ContentsPage)
+                apply(origin().asks(n -> new Request.OpenContents(n, 0, both, FOREVER, FOREVER, 4)));
         assertThat(texts(page)).containsExactly("ada,1", "ada,2,high", "ada,3", "ada,4,high");
-        assertThat(texts(apply(new Command.ReadContents(
-                        origin(), page.contents(), page.entries().get(3).entryId(), 4))))
+        assertThat(texts(apply(origin().asks(n -> new Request.ReadContents(
+                        n, page.contents(), page.entries().get(3).entryId(), 4)))))
                 .containsExactly("ada,5", "ada,6,high");
     }
 
     @Test
     void registration_hearsOfAllVersions() {
-        apply(new Command.Register(
-                origin(), 0, EventKind.VISIBLE, List.of(template(anyNew, "ada", null, null)), FOREVER));
+        apply(origin().asks(n ->
+                new Request.Register(n, 0, EventKind.VISIBLE, List.of(template(anyNew, "ada", null, null)), FOREVER)));
         write(old, "bob", "1");
         write(old, "ada", "2");
         write(define(URGENT_OLD), "ada", "3", "noon");
@@ -199,7 +201,7 @@ class EngineVersionsTest extends EngineScenario {
         assertThat(Images.of(restored)).isEqualTo(image);
         List<Command> commands = List.of(
                 match(MatchKind.TAKE, 0, 0, 0, anyNew, "ada", null, null),
-                new Command.Write(origin(), 0, entry(FOREVER, old, "bob", "2")),
+                origin().asks(n -> new Request.Write(n, 0, entry(FOREVER, old, "bob", "2"))),
                 match(MatchKind.READ, 0, 0, 0, anyNew, "bob", null, null));
         for (Command command : commands) {
             assertThat(Witness.apply(restored, command, now)).isEqualTo(Witness.apply(engine, command, now));

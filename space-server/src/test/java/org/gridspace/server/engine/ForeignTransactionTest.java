@@ -3,7 +3,6 @@ package org.gridspace.server.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Effect;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.OutsideCommand;
@@ -13,6 +12,7 @@ import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 /** The space's part in another manager's transactions. */
@@ -20,7 +20,7 @@ class ForeignTransactionTest extends TransactionScenario {
     private static final byte[] MANAGER = bytes("manager");
 
     private Outcome enlist(long number, byte[] manager) {
-        return apply(new Command.Enlist(origin(), number, manager, 5));
+        return apply(origin().asks(n -> new Request.Enlist(n, number, 5, manager)));
     }
 
     private void join(long number) {
@@ -112,7 +112,9 @@ class ForeignTransactionTest extends TransactionScenario {
         assertThat(prepare(false)).isEqualTo(new Outcome.Promised(Vote.PREPARED));
         assertThat(completed).hasSize(1).first().asString().contains("UNKNOWN_TRANSACTION");
         assertThat(prepare(false)).isEqualTo(new Outcome.Promised(Vote.PREPARED));
-        refused(new Command.Write(origin(), SHARED, entry(1, base, "a", "b")), Refusal.UNKNOWN_TRANSACTION);
+        refused(
+                origin().asks(n -> new Request.Write(n, SHARED, entry(1, base, "a", "b"))),
+                Refusal.UNKNOWN_TRANSACTION);
         assertThat(enlist(SHARED + 1, MANAGER)).isInstanceOf(Outcome.Refused.class);
         assertThat(readUnder(0)).isEqualTo("nothing");
         done(new OutsideCommand.EndForeign("m", 5, true));
@@ -144,12 +146,12 @@ class ForeignTransactionTest extends TransactionScenario {
     void clients_cannotEndOrRenewIt() {
         join(SHARED);
         writeUnder(SHARED, "x", "y");
-        refused(new Command.Commit(origin(), SHARED, List.of()), Refusal.BAD_REQUEST);
-        refused(new Command.Abort(origin(), SHARED), Refusal.BAD_REQUEST);
-        refused(new Command.Settle(origin(), SHARED, true, 0), Refusal.UNKNOWN_TRANSACTION);
-        refused(new Command.CancelLease(origin(), LeaseKind.TRANSACTION, SHARED), Refusal.BAD_REQUEST);
-        refused(new Command.RenewLease(origin(), LeaseKind.TRANSACTION, SHARED, 1), Refusal.UNKNOWN_LEASE);
-        refused(new Command.Join(origin(), SHARED, bytes("p"), 1), Refusal.CANNOT_JOIN);
+        refused(origin().asks(n -> new Request.Commit(n, SHARED, List.of())), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.Abort(n, SHARED)), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.Settle(n, SHARED, true, 0)), Refusal.UNKNOWN_TRANSACTION);
+        refused(origin().asks(n -> new Request.CancelLease(n, LeaseKind.TRANSACTION, SHARED)), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, SHARED, 1)), Refusal.UNKNOWN_LEASE);
+        refused(origin().asks(n -> new Request.Join(n, SHARED, 1, bytes("p"))), Refusal.CANNOT_JOIN);
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.TreeMap;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.Refusal;
@@ -18,6 +17,7 @@ import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.HeapRequest;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Three sessions with a heap, and short ways to say what they do in it. The scenario's own session is A. */
@@ -125,10 +125,11 @@ abstract class HeapScenario extends EngineScenario {
             return this;
         }
 
-        HeapCommand.Sync then(HeapStep.Wait wait) {
-            return new HeapCommand.Sync(
-                    new Command.Origin(of, ++sequence),
-                    new HeapStep(heap, lease, epoch, held, changes, signals, releases, wait, wanted, holder));
+        Command.OfSession then(HeapStep.Wait wait) {
+            return new Command.Origin(of, ++sequence)
+                    .asks(n -> new HeapRequest.Sync(
+                            n,
+                            new HeapStep(heap, lease, epoch, held, changes, signals, releases, wait, wanted, holder)));
         }
     }
 

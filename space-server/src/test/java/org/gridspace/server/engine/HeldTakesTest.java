@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
@@ -14,6 +13,7 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -87,9 +87,10 @@ class HeldTakesTest extends EngineScenario {
 
     @Test
     void leaseCancelledWhileHeld_itDoesNotComeBack() {
-        long entry =
-                ((Outcome.Written) apply(new Command.Write(origin(), 0, entry(FOREVER, base, "y", "1")))).entryId();
-        assertThat(apply(new Command.CancelLease(origin(), LeaseKind.ENTRY, entry - 1)))
+        long entry = ((Outcome.Written)
+                        apply(origin().asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "y", "1")))))
+                .entryId();
+        assertThat(apply(origin().asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, entry - 1))))
                 .isEqualTo(new Outcome.Done());
         now += 10_000;
         assertThat(take(base, "x", null)).isEqualTo("nothing");

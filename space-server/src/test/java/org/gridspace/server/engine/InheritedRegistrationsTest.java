@@ -16,6 +16,7 @@ import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,8 +52,8 @@ class InheritedRegistrationsTest extends EngineScenario {
     }
 
     private long register(long transaction, long lease) {
-        Outcome outcome = apply(new Command.Register(
-                origin(), transaction, EventKind.AVAILABLE, List.of(template(base, null, null)), lease));
+        Outcome outcome = apply(origin().asks(n ->
+                new Request.Register(n, transaction, EventKind.AVAILABLE, List.of(template(base, null, null)), lease)));
         return ((Outcome.Registered) outcome).registration();
     }
 
@@ -63,7 +64,8 @@ class InheritedRegistrationsTest extends EngineScenario {
 
     private List<Long> inherit(long heir, SessionId from, long eventsArrived) {
         session = heir;
-        Outcome outcome = apply(new Command.InheritRegistrations(origin(), from, eventsArrived));
+        Outcome outcome =
+                apply(origin().asks(n -> new Request.InheritRegistrations(n, from.high(), from.low(), eventsArrived)));
         List<Long> registrations = new ArrayList<>();
         for (long each : ((Outcome.Inherited) outcome).registrations()) {
             registrations.add(each);
@@ -72,7 +74,7 @@ class InheritedRegistrationsTest extends EngineScenario {
     }
 
     private Outcome renew(long lease) {
-        return apply(new Command.RenewLease(origin(), LeaseKind.REGISTRATION, registration, lease));
+        return apply(origin().asks(n -> new Request.RenewLease(n, LeaseKind.REGISTRATION, registration, lease)));
     }
 
     @Test
@@ -110,7 +112,8 @@ class InheritedRegistrationsTest extends EngineScenario {
         long next = open(3, FOREVER);
         inherit(next, FIRST, 0);
         told();
-        var again = new Command.InheritRegistrations(new Command.Origin(next, sequence), FIRST, 0);
+        var again = new Command.Origin(next, sequence)
+                .asks(n -> new Request.InheritRegistrations(n, FIRST.high(), FIRST.low(), 0));
         assertThat(apply(again))
                 .isInstanceOfSatisfying(
                         Outcome.Inherited.class,
@@ -182,7 +185,7 @@ class InheritedRegistrationsTest extends EngineScenario {
     @Test
     void heirThatWouldCallTheListenerHasEnded_anotherIsFound() {
         session = listener;
-        apply(new Command.DeliverDirectly(origin(), registration, "peer", bytes("listener"), new byte[0]));
+        apply(origin().asks(n -> new Request.DeliverDirectly(n, registration, "peer", bytes("listener"), new byte[0])));
         open(3, 1_000);
         apply(new ServiceCommand.Adopted(registration, new SessionId(3, 3)));
         now += 10_000;
@@ -208,7 +211,8 @@ class InheritedRegistrationsTest extends EngineScenario {
         old.apply(new ServiceCommand.OpenSession(FIRST, 10), 0, (request, outcome) -> {});
         var nothing = new Template(0, new byte[0]);
         old.apply(
-                new Command.Register(new Command.Origin(1, 1), 0, EventKind.WRITTEN, List.of(nothing), FOREVER),
+                new Command.Origin(1, 1)
+                        .asks(n -> new Request.Register(n, 0, EventKind.WRITTEN, List.of(nothing), FOREVER)),
                 0,
                 (request, outcome) -> {});
         old.apply(new ServiceCommand.Tick(), 10, (request, outcome) -> {});
@@ -226,7 +230,8 @@ class InheritedRegistrationsTest extends EngineScenario {
         assertThat(Images.of(restored)).isEqualTo(bytes);
         long next = open(3, FOREVER);
         restored.apply(new ServiceCommand.OpenSession(new SessionId(3, 3), FOREVER), now, (request, outcome) -> {});
-        var inherit = new Command.InheritRegistrations(new Command.Origin(next, 1), FIRST, 1);
+        var inherit = new Command.Origin(next, 1)
+                .asks(n -> new Request.InheritRegistrations(n, FIRST.high(), FIRST.low(), 1));
         for (SpaceEngine each : List.of(engine, restored)) {
             each.apply(inherit, now, (request, outcome) -> {});
             SpaceInvariants.check(each);

@@ -11,12 +11,12 @@ import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Inquiry;
 import org.gridspace.server.engine.command.Notes;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 /** What an engine tells those who look into it. */
@@ -218,7 +218,7 @@ class InsightsTest extends EngineScenario {
     @Test
     void holdOfATransactionThatIsNoSessions_isHisWhoActedUnderIt_alsoWhenHeHasLeft() {
         write(base, "x", "1");
-        apply(new Command.Begin(origin(), SHARED, FOREVER));
+        apply(origin().asks(n -> new Request.Begin(n, SHARED, FOREVER)));
         take(MatchKind.TAKE, SHARED, base, "x", null);
         Row row = ask(new Question.Inspect(1), Answer.Page.class).rows().get(0);
         Answer.Transaction open = ask(new Question.Transactions(0), Answer.Transactions.class)
@@ -290,7 +290,7 @@ class InsightsTest extends EngineScenario {
         write(base, "x", "1");
         take(MatchKind.TAKE, begin(FOREVER), base, null, null);
         blocked(MatchKind.TAKE, 0, 0, base, "x", null);
-        apply(new Command.AcquireLock(origin(), "scene", 0));
+        apply(origin().asks(n -> new Request.AcquireLock(n, "scene", 0)));
         byte[] before = Images.of(engine);
         List<Question> questions = new ArrayList<>(List.of(
                 new Question.Figures(),

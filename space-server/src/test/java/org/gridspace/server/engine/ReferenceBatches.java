@@ -10,10 +10,11 @@ import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
 import org.gridspace.server.engine.ReferenceParts.Waiting;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of {@link ReferenceSpace} about several entries. */
@@ -24,23 +25,23 @@ final class ReferenceBatches {
         this.space = space;
     }
 
-    Outcome perform(Command.OfSession request, Client client) {
-        if (request instanceof Command.WriteBatch write) {
+    Outcome perform(Operation request, Client client) {
+        if (request instanceof Request.WriteBatch write) {
             return write(write, client);
-        } else if (request instanceof Command.TakeBatch take) {
+        } else if (request instanceof Request.TakeBatch take) {
             return take(take, client);
-        } else if (request instanceof Command.OpenContents open) {
+        } else if (request instanceof Request.OpenContents open) {
             return open(open, client);
-        } else if (request instanceof Command.ReadContents read) {
+        } else if (request instanceof Request.ReadContents read) {
             boolean bad = read.afterEntryId() < 0 || read.count() <= 0;
             return bad ? refused(Refusal.BAD_REQUEST) : space.contents.read(read, client);
-        } else if (request instanceof Command.Register register) {
+        } else if (request instanceof Request.Register register) {
             return register(register, client);
         }
         throw new AssertionError(request);
     }
 
-    private Outcome write(Command.WriteBatch write, Client client) {
+    private Outcome write(Request.WriteBatch write, Client client) {
         Outcome refusal = space.templates.refusalOfAll(write.entries());
         if (refusal != null || write.entries().isEmpty()) {
             return refusal != null ? refusal : refused(Refusal.BAD_REQUEST);
@@ -58,7 +59,7 @@ final class ReferenceBatches {
                         written.stream().mapToLong(item -> item.end).toArray()));
     }
 
-    private Outcome take(Command.TakeBatch take, Client client) {
+    private Outcome take(Request.TakeBatch take, Client client) {
         if (take.timeoutMillis() < 0 || take.maxEntries() <= 0) {
             return refused(Refusal.BAD_REQUEST);
         }
@@ -106,7 +107,7 @@ final class ReferenceBatches {
         return found;
     }
 
-    private Outcome open(Command.OpenContents open, Client client) {
+    private Outcome open(Request.OpenContents open, Client client) {
         if (open.leaseMillis() <= 0 || open.maxEntries() <= 0 || open.count() < 0) {
             return refused(Refusal.BAD_REQUEST);
         }
@@ -124,7 +125,7 @@ final class ReferenceBatches {
         return keeps ? kept(client, open, outcome) : outcome;
     }
 
-    private Outcome register(Command.Register register, Client client) {
+    private Outcome register(Request.Register register, Client client) {
         if (register.leaseMillis() <= 0) {
             return refused(Refusal.BAD_REQUEST);
         }

@@ -6,11 +6,11 @@ import java.util.TreeMap;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Match sets of {@link ReferenceSpace}. */
@@ -30,7 +30,7 @@ final class ReferenceContents {
         final TreeMap<Long, Long> had = new TreeMap<>();
         long end;
 
-        Set(long id, Command.OpenContents open, Client client, @Nullable Deal deal, long upTo, long end) {
+        Set(long id, Request.OpenContents open, Client client, @Nullable Deal deal, long upTo, long end) {
             this.id = id;
             this.templates = open.templates();
             this.client = client;
@@ -58,7 +58,7 @@ final class ReferenceContents {
                 .toList();
     }
 
-    Outcome open(Command.OpenContents open, Client client, @Nullable Deal deal, long upTo, long end) {
+    Outcome open(Request.OpenContents open, Client client, @Nullable Deal deal, long upTo, long end) {
         long bytes = all.values().stream()
                 .mapToLong(set -> ReferenceTemplates.bytesOf(set.templates))
                 .sum();
@@ -74,7 +74,7 @@ final class ReferenceContents {
         return page;
     }
 
-    Outcome read(Command.ReadContents read, Client client) {
+    Outcome read(Request.ReadContents read, Client client) {
         Set set = all.get(read.contents());
         boolean usable = set != null && set.client == client;
         return usable ? page(set, read.afterEntryId(), read.count()) : ReferenceSpace.refused(Refusal.UNKNOWN_LEASE);

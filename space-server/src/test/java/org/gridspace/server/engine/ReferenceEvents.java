@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions.Event;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,14 +35,14 @@ final class ReferenceEvents {
     /** A registration. */
     static final class Listening {
         final long id;
-        final Command.Register request;
+        final Request.Register request;
         final Client client;
         final @Nullable Deal deal;
         long end;
         long forgotten = Long.MAX_VALUE; // unless it's renewed, since its client has gone
         long told;
 
-        Listening(long id, Command.Register request, Client client, @Nullable Deal deal, long end) {
+        Listening(long id, Request.Register request, Client client, @Nullable Deal deal, long end) {
             this.id = id;
             this.request = request;
             this.client = client;
@@ -71,7 +71,7 @@ final class ReferenceEvents {
         return all;
     }
 
-    Outcome register(Command.Register request, Client client, @Nullable Deal deal, long end) {
+    Outcome register(Request.Register request, Client client, @Nullable Deal deal, long end) {
         long bytes = all.values().stream()
                 .mapToLong(one -> ReferenceTemplates.bytesOf(one.request.templates()))
                 .sum();

@@ -12,6 +12,7 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link ReferenceSpace} is made of. */
@@ -109,8 +110,8 @@ final class ReferenceParts {
         long attachment;
         long end;
 
-        Waiting(Command.Match match, Client client, @Nullable Deal deal) {
-            this.origin = match.origin();
+        Waiting(Request.Match match, Client client, @Nullable Deal deal) {
+            this.origin = new Command.Origin(client.number, match.sequence());
             this.kind = match.kind();
             this.templates = List.of(match.template());
             this.hold = match.holdMillis();
@@ -120,8 +121,8 @@ final class ReferenceParts {
             this.deal = deal;
         }
 
-        Waiting(Command.TakeBatch take, Client client, @Nullable Deal deal) {
-            this.origin = take.origin();
+        Waiting(Request.TakeBatch take, Client client, @Nullable Deal deal) {
+            this.origin = new Command.Origin(client.number, take.sequence());
             this.kind = MatchKind.TAKE;
             this.templates = take.templates();
             this.hold = 0;

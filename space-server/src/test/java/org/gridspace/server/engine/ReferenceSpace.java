@@ -25,6 +25,8 @@ import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -190,13 +192,14 @@ final class ReferenceSpace {
         }
     }
 
-    private Outcome numbered(Command.OfSession request) {
-        Client client = clients.get(request.origin().session());
+    private Outcome numbered(Command.OfSession command) {
+        Operation request = command.request();
+        Client client = clients.get(command.session());
         if (client == null) {
             return refused(Refusal.SESSION_ENDED);
         }
         renew(client);
-        long sequence = request.origin().sequence();
+        long sequence = request.sequence();
         if (sequence < 1) {
             return refused(Refusal.BAD_REQUEST);
         }
@@ -214,7 +217,7 @@ final class ReferenceSpace {
         if (client.kept.containsKey(sequence)) {
             return client.kept.get(sequence).outcome();
         }
-        if (isFull(client) && !(request instanceof Command.Withdraw)) {
+        if (isFull(client) && !(request instanceof Request.Withdraw)) {
             return refused(Refusal.LIMIT);
         }
         return perform(request, client);
@@ -231,17 +234,17 @@ final class ReferenceSpace {
         return open >= limits.receiptsASession() || bytes >= limits.receiptBytesASession();
     }
 
-    private Outcome perform(Command.OfSession request, Client client) {
-        if (request instanceof Command.Match match) {
+    private Outcome perform(Operation request, Client client) {
+        if (request instanceof Request.Match match) {
             return match(match, client);
-        } else if (request instanceof Command.Write write) {
+        } else if (request instanceof Request.Write write) {
             return write(write, client);
-        } else if (request instanceof Command.RenewLease renew) {
+        } else if (request instanceof Request.RenewLease renew) {
             return renew(renew, client);
-        } else if (request instanceof Command.CancelLease cancel) {
+        } else if (request instanceof Request.CancelLease cancel) {
             return cancel(cancel, client);
-        } else if (request instanceof Command.Withdraw withdraw) {
-            Waiting wait = waitOf(client, withdraw.sequence());
+        } else if (request instanceof Request.Withdraw withdraw) {
+            Waiting wait = waitOf(client, withdraw.matchSequence());
             if (wait != null) {
                 end(wait, new Outcome.Withdrawn());
             }
@@ -251,7 +254,7 @@ final class ReferenceSpace {
         return outcome == null ? batches.perform(request, client) : outcome;
     }
 
-    private Outcome match(Command.Match match, Client client) {
+    private Outcome match(Request.Match match, Client client) {
         Template template = match.template();
         boolean holds = match.holdMillis() > 0;
         boolean badHold = holds && (match.transaction() != 0 || !match.kind().takes());
@@ -292,7 +295,7 @@ final class ReferenceSpace {
         return new Outcome.Blocked();
     }
 
-    private Outcome write(Command.Write write, Client client) {
+    private Outcome write(Request.Write write, Client client) {
         Outcome refusal = templates.refusalOfAll(List.of(write.entry()));
         Deal deal = deal(client, write.transaction());
         if (refusal != null) {
@@ -314,7 +317,7 @@ final class ReferenceSpace {
         return written;
     }
 
-    private Outcome renew(Command.RenewLease renew, Client client) {
+    private Outcome renew(Request.RenewLease renew, Client client) {
         if (renew.leaseMillis() <= 0) {
             return refused(Refusal.BAD_REQUEST);
         }
@@ -341,7 +344,7 @@ final class ReferenceSpace {
         return new Outcome.Granted(end);
     }
 
-    private Outcome cancel(Command.CancelLease cancel, Client client) {
+    private Outcome cancel(Request.CancelLease cancel, Client client) {
         if (cancel.kind() == LeaseKind.TRANSACTION) {
             return transactions.abort(cancel, cancel.id(), client);
         }
@@ -551,8 +554,8 @@ final class ReferenceSpace {
                 .orElse(null);
     }
 
-    static Outcome kept(Client client, Command.OfSession request, Outcome outcome) {
-        client.kept.put(request.origin().sequence(), new Kept(outcome));
+    static Outcome kept(Client client, Operation request, Outcome outcome) {
+        client.kept.put(request.sequence(), new Kept(outcome));
         return outcome;
     }
 

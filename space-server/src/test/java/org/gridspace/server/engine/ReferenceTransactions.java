@@ -20,6 +20,8 @@ import org.gridspace.server.engine.session.Ballot;
 import org.gridspace.server.engine.session.Transaction.State;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Transactions of {@link ReferenceSpace} as a whole: a session's own, shared ones, and other managers'. */
@@ -64,20 +66,20 @@ final class ReferenceTransactions {
     }
 
     @Nullable
-    Outcome perform(Command.OfSession request, Client client) {
-        if (request instanceof Command.Commit commit) {
+    Outcome perform(Operation request, Client client) {
+        if (request instanceof Request.Commit commit) {
             return commit(commit, client);
-        } else if (request instanceof Command.Abort abort) {
+        } else if (request instanceof Request.Abort abort) {
             return abort(abort, abort.transaction(), client);
-        } else if (request instanceof Command.Begin begin) {
+        } else if (request instanceof Request.Begin begin) {
             return begin(begin, client);
-        } else if (request instanceof Command.Enlist enlist) {
+        } else if (request instanceof Request.Enlist enlist) {
             return enlist(enlist, client);
         }
         return voting.perform(request, client);
     }
 
-    private Outcome begin(Command.Begin begin, Client client) {
+    private Outcome begin(Request.Begin begin, Client client) {
         long number = begin.transaction();
         if (begin.leaseMillis() <= 0 || number != 0 && !isFree(number)) {
             return refused(Refusal.BAD_REQUEST);
@@ -100,7 +102,7 @@ final class ReferenceTransactions {
         return space.deals.size() >= space.limits.transactions();
     }
 
-    private Outcome commit(Command.Commit commit, Client client) {
+    private Outcome commit(Request.Commit commit, Client client) {
         Outcome refusal = space.templates.refusalOfAll(commit.lastWrites());
         if (refusal != null) {
             return refusal;
@@ -116,7 +118,7 @@ final class ReferenceTransactions {
         return ReferenceSpace.kept(client, commit, new Outcome.Committed(ids));
     }
 
-    Outcome abort(Command.OfSession request, long id, Client client) {
+    Outcome abort(Operation request, long id, Client client) {
         Deal deal = space.deal(client, id);
         if (deal == null) {
             return refused(Refusal.UNKNOWN_TRANSACTION);
@@ -198,7 +200,7 @@ final class ReferenceTransactions {
 
     // other managers' transactions
 
-    private Outcome enlist(Command.Enlist enlist, Client client) {
+    private Outcome enlist(Request.Enlist enlist, Client client) {
         for (Deal deal : space.deals.values()) {
             Part part = deal.foreign;
             if (part != null && part.number == enlist.id() && Arrays.equals(part.manager, enlist.manager())) {
@@ -223,9 +225,9 @@ final class ReferenceTransactions {
         return deal.state == State.ACTIVE ? new Outcome.Enlisted(deal.id) : refused(Refusal.UNKNOWN_TRANSACTION);
     }
 
-    static Outcome later(Command.OfSession request, Client client, List<Command.Origin> waiting) {
-        client.undecided.add(request.origin().sequence());
-        waiting.add(request.origin());
+    static Outcome later(Operation request, Client client, List<Command.Origin> waiting) {
+        client.undecided.add(request.sequence());
+        waiting.add(new Command.Origin(client.number, request.sequence()));
         return new Outcome.Blocked();
     }
 

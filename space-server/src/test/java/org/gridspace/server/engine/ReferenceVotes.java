@@ -17,6 +17,8 @@ import org.gridspace.server.engine.session.Ballot.Progress;
 import org.gridspace.server.engine.session.Transaction.State;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.TransactionState;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Two phases with strangers, in {@link ReferenceSpace}. */
@@ -32,12 +34,12 @@ final class ReferenceVotes {
     }
 
     @Nullable
-    Outcome perform(Command.OfSession request, Client client) {
-        if (request instanceof Command.Join join) {
+    Outcome perform(Operation request, Client client) {
+        if (request instanceof Request.Join join) {
             return join(join, client);
-        } else if (request instanceof Command.Settle settle) {
+        } else if (request instanceof Request.Settle settle) {
             return settle(settle, client);
-        } else if (request instanceof Command.GetState get) {
+        } else if (request instanceof Request.GetState get) {
             Deal deal = own(get.transaction());
             return deal == null ? refused(Refusal.UNKNOWN_TRANSACTION) : new Outcome.StateIs(state(deal));
         }
@@ -53,7 +55,7 @@ final class ReferenceVotes {
         return TransactionState.valueOf(deal.state.name());
     }
 
-    private Outcome join(Command.Join join, Client client) {
+    private Outcome join(Request.Join join, Client client) {
         Deal deal = space.deal(client, join.transaction());
         if (deal == null) {
             return refused(own(join.transaction()) == null ? Refusal.UNKNOWN_TRANSACTION : Refusal.CANNOT_JOIN);
@@ -90,7 +92,7 @@ final class ReferenceVotes {
         return refused(Refusal.CRASH_COUNT);
     }
 
-    private Outcome settle(Command.Settle settle, Client client) {
+    private Outcome settle(Request.Settle settle, Client client) {
         Deal deal = own(settle.transaction());
         if (settle.waitMillis() < 0) {
             return refused(Refusal.BAD_REQUEST);
@@ -122,8 +124,9 @@ final class ReferenceVotes {
         if (over || settle.waitMillis() == 0) {
             return ReferenceSpace.kept(client, settle, new Outcome.Settled(state(deal), over));
         }
-        deal.votes.settlers.add(new Ballot.Settler(settle.origin(), space.later(settle.waitMillis())));
-        client.undecided.add(settle.origin().sequence());
+        deal.votes.settlers.add(new Ballot.Settler(
+                new Command.Origin(client.number, settle.sequence()), space.later(settle.waitMillis())));
+        client.undecided.add(settle.sequence());
         setEnd(deal, deal.votes);
         return new Outcome.Blocked();
     }

@@ -15,6 +15,7 @@ import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 
 /** Commands after which an engine has some of everything. */
 final class RichState {
@@ -60,12 +61,12 @@ final class RichState {
     }
 
     private void write(long session, long transaction, long lease, int type, String... fields) {
-        add(new Command.Write(of(session), transaction, EngineScenario.entry(lease, type, fields)));
+        add(of(session).asks(n -> new Request.Write(n, transaction, EngineScenario.entry(lease, type, fields))));
     }
 
     private void match(MatchKind kind, long transaction, long timeout, long hold, int type, String... fields) {
         var template = EngineScenario.template(type, fields);
-        add(new Command.Match(of(1), kind, transaction, template, timeout, hold));
+        add(of(1).asks(n -> new Request.Match(n, kind, transaction, template, timeout, hold)));
     }
 
     private void sessionsAndEntries() {
@@ -78,12 +79,10 @@ final class RichState {
         write(1, 0, FOREVER, 1, "A", "1");
         write(1, 0, 90_000, 2, "A", "2", "m");
         write(1, 0, 80_000, 1, null, "3");
-        add(new Command.WriteBatch(
-                of(1),
-                0,
-                List.of(EngineScenario.entry(FOREVER, 1, "B", "4"), EngineScenario.entry(5_000, 1, "B", "5"))));
+        add(of(1).asks(n -> new Request.WriteBatch(
+                n, 0, List.of(EngineScenario.entry(FOREVER, 1, "B", "4"), EngineScenario.entry(5_000, 1, "B", "5")))));
         match(MatchKind.TAKE, 0, 0, 0, 1, "B", "4");
-        add(new Command.TakeBatch(of(1), 0, List.of(EngineScenario.template(1, "B", null)), 0, 10));
+        add(of(1).asks(n -> new Request.TakeBatch(n, 0, List.of(EngineScenario.template(1, "B", null)), 0, 10)));
         add(new PlainCommand.Acknowledge(1, 1, new long[] {3}));
     }
 
@@ -94,54 +93,57 @@ final class RichState {
                 List.of(
                         new Condition(1, Comparison.NOT_EQUAL, bytes("7")),
                         new Condition(1, Comparison.GREATER, bytes("3"))));
-        add(new Command.Match(of(2), MatchKind.TAKE, 0, range, FOREVER, 7_000));
-        add(new Command.TakeBatch(of(2), 0, List.of(range, EngineScenario.template(2, "D", null, null)), 40_000, 7));
+        add(of(2).asks(n -> new Request.Match(n, MatchKind.TAKE, 0, range, FOREVER, 7_000)));
+        add(of(2).asks(n ->
+                new Request.TakeBatch(n, 0, List.of(range, EngineScenario.template(2, "D", null, null)), 40_000, 7)));
         add(new PlainCommand.DetachSession(2, 1));
-        add(new Command.Register(of(1), 0, EventKind.AVAILABLE, List.of(range), 30_000));
-        add(new Command.Register(
-                of(3), 0, EventKind.WRITTEN, List.of(EngineScenario.template(1, null, null)), FOREVER));
-        add(new Command.DeliverDirectly(of(3), 2, "peer", bytes("listener"), bytes("back")));
-        add(new Command.OpenContents(of(1), 0, List.of(EngineScenario.template(1, null, null)), 20_000, FOREVER, 1));
+        add(of(1).asks(n -> new Request.Register(n, 0, EventKind.AVAILABLE, List.of(range), 30_000)));
+        add(of(3).asks(n -> new Request.Register(
+                n, 0, EventKind.WRITTEN, List.of(EngineScenario.template(1, null, null)), FOREVER)));
+        add(of(3).asks(n -> new Request.DeliverDirectly(n, 2, "peer", bytes("listener"), bytes("back"))));
+        add(of(1).asks(n ->
+                new Request.OpenContents(n, 0, List.of(EngineScenario.template(1, null, null)), 20_000, FOREVER, 1)));
         write(1, 0, FOREVER, 1, "E", "6");
         add(new PlainCommand.CloseSession(3));
     }
 
     private void transactions() {
-        add(new Command.Begin(of(1), 0, 25_000));
+        add(of(1).asks(n -> new Request.Begin(n, 0, 25_000)));
         write(1, 1, FOREVER, 1, "F", "7");
         match(MatchKind.READ, 1, 0, 0, 1, "A", "1");
         match(MatchKind.TAKE_IF_EXISTS, 1, 0, 0, 1, "E", "6");
         match(MatchKind.READ_IF_EXISTS, 0, 9_000, 0, 1, "F", "7");
-        add(new Command.Begin(of(1), SHARED, 26_000));
+        add(of(1).asks(n -> new Request.Begin(n, SHARED, 26_000)));
         write(1, SHARED, FOREVER, 1, "G", "8");
-        add(new Command.Join(of(1), SHARED, bytes("participant"), 4));
+        add(of(1).asks(n -> new Request.Join(n, SHARED, 4, bytes("participant"))));
         add(new OutsideCommand.MemberIs(SHARED, 0, "p"));
-        add(new Command.Join(of(1), SHARED, bytes("stranger"), 5));
+        add(of(1).asks(n -> new Request.Join(n, SHARED, 5, bytes("stranger"))));
     }
 
     private void strangers() {
-        add(new Command.Enlist(of(1), SHARED + 1, bytes("manager"), 77));
+        add(of(1).asks(n -> new Request.Enlist(n, SHARED + 1, 77, bytes("manager"))));
         add(new OutsideCommand.ManagerIs(SHARED + 1, "m"));
         add(new OutsideCommand.Joined(SHARED + 1));
         write(1, SHARED + 1, FOREVER, 1, "H", "9");
         add(new OutsideCommand.PrepareForeign("m", 77, false));
-        add(new Command.Enlist(of(1), SHARED + 2, bytes("manager"), 78));
-        add(new Command.Begin(of(1), SHARED + 3, 27_000));
-        add(new Command.Join(of(1), SHARED + 3, bytes("voter"), 6));
+        add(of(1).asks(n -> new Request.Enlist(n, SHARED + 2, 78, bytes("manager"))));
+        add(of(1).asks(n -> new Request.Begin(n, SHARED + 3, 27_000)));
+        add(of(1).asks(n -> new Request.Join(n, SHARED + 3, 6, bytes("voter"))));
         add(new OutsideCommand.MemberIs(SHARED + 3, 0, "v"));
-        add(new Command.Settle(of(1), SHARED + 3, true, 8_000));
+        add(of(1).asks(n -> new Request.Settle(n, SHARED + 3, true, 8_000)));
     }
 
     private void scoped() {
         write(1, 0, FOREVER, 1, "J", "10");
         match(MatchKind.TAKE, 0, 0, 28_000, 1, "J", "10");
-        add(new Command.OpenScope(of(1), SCOPED, 29_000, 2, "job", 10_000));
+        add(of(1).asks(n -> new Request.OpenScope(n, SCOPED.high(), SCOPED.low(), 29_000, 2, "job", 10_000)));
         add(new ServiceCommand.AttachSession(SCOPED, 0));
         add(new PlainCommand.DefineType(4, TASK));
         add(new PlainCommand.DefineType(
                 4, new EntryType(List.of(EngineScenario.level("Own", "job"), EngineScenario.level("Made", "x")))));
         write(4, 0, FOREVER, 1, "J", "11");
-        add(new Command.Match(of(4), MatchKind.TAKE, 0, EngineScenario.template(1, "J", "none"), FOREVER, 0));
+        add(of(4).asks(n ->
+                new Request.Match(n, MatchKind.TAKE, 0, EngineScenario.template(1, "J", "none"), FOREVER, 0)));
     }
 
     private static byte[] bytes(String text) {

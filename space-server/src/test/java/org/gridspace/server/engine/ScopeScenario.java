@@ -12,6 +12,7 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 
 /** An engine with a worker's session that holds a task of job A, and a scoped session that was opened for it. */
@@ -66,7 +67,7 @@ abstract class ScopeScenario extends EngineScenario {
     }
 
     Outcome openScope(long id, long under, String field) {
-        return apply(new Command.OpenScope(origin(), new SessionId(id, id), 10_000, under, field, LONGEST));
+        return apply(origin().asks(n -> new Request.OpenScope(n, id, id, 10_000, under, field, LONGEST)));
     }
 
     int defineIn(long number, EntryType type) {
@@ -83,11 +84,11 @@ abstract class ScopeScenario extends EngineScenario {
     }
 
     Outcome writeInside(int type, String... fields) {
-        return apply(new Command.Write(inside(), 0, entry(FOREVER, type, fields)));
+        return apply(inside().asks(n -> new Request.Write(n, 0, entry(FOREVER, type, fields))));
     }
 
     Outcome matchInside(MatchKind kind, long timeout, int type, String... fields) {
-        return apply(new Command.Match(inside(), kind, 0, template(type, fields), timeout, 0));
+        return apply(inside().asks(n -> new Request.Match(n, kind, 0, template(type, fields), timeout, 0)));
     }
 
     static void assertRefused(Outcome outcome, Refusal reason) {

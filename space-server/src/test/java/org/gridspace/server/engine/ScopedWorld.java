@@ -18,6 +18,7 @@ import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 
 /** A space with a worker, the scoped sessions of two jobs, and an ordinary client; everything that the last two are told is noted. */
 final class ScopedWorld {
@@ -80,17 +81,15 @@ final class ScopedWorld {
         long hold = 0;
         for (String job : JOBS) {
             byte[] fields = EngineScenario.pack(job, "task");
-            apply(new Command.Write(
-                    new Command.Origin(worker, scoped.size() * 3 + 1L),
-                    0,
-                    new NewEntry(ordinary.types.get(0), fields, LONG)));
+            apply(new Command.Origin(worker, scoped.size() * 3 + 1L)
+                    .asks(n -> new Request.Write(n, 0, new NewEntry(ordinary.types.get(0), fields, LONG))));
             var template = new Template(ordinary.types.get(0), fields);
-            var found = (Outcome.Found) apply(new Command.Match(
-                    new Command.Origin(worker, scoped.size() * 3 + 2L), MatchKind.TAKE, 0, template, 0, LONG));
+            var found = (Outcome.Found) apply(new Command.Origin(worker, scoped.size() * 3 + 2L)
+                    .asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, 0, LONG)));
             hold = found.transaction();
             var id = new SessionId(10, scoped.size());
-            apply(new Command.OpenScope(
-                    new Command.Origin(worker, scoped.size() * 3 + 3L), id, LONG, hold, "job", 500));
+            apply(new Command.Origin(worker, scoped.size() * 3 + 3L)
+                    .asks(n -> new Request.OpenScope(n, id.high(), id.low(), LONG, found.transaction(), "job", 500)));
             scoped.add(new Party(((Outcome.SessionOpened) apply(new ServiceCommand.AttachSession(id, 0))).session()));
         }
         workersHold = hold;
@@ -144,28 +143,35 @@ final class ScopedWorld {
         int type = random.nextInt(TYPES.size());
         long wait = random.nextInt(4) == 0 ? 1 + random.nextInt(50) : 0;
         return switch (random.nextInt(12)) {
-            case 0, 1, 2 -> new Command.Write(party.next(), transaction, entry(party, type, scoped, random));
-            case 9 -> new Command.AcquireLock(party.next(), LOCK, wait);
-            case 10 -> new Command.ReleaseLock(party.next(), LOCK, pick(party.tokens, random));
+            case 0, 1, 2 ->
+                party.next().asks(n -> new Request.Write(n, transaction, entry(party, type, scoped, random)));
+            case 9 -> party.next().asks(n -> new Request.AcquireLock(n, LOCK, wait));
+            case 10 -> party.next().asks(n -> new Request.ReleaseLock(n, LOCK, pick(party.tokens, random)));
             case 11 -> {
-                var write = new Command.Write(party.next(), transaction, entry(party, type, scoped, random));
-                yield new Command.Guarded(List.of(new Command.Guard(LOCK, pick(party.tokens, random))), write);
+                var write =
+                        party.next().asks(n -> new Request.Write(n, transaction, entry(party, type, scoped, random)));
+                yield Asked.guarded(List.of(new Request.Guard(LOCK, pick(party.tokens, random))), write);
             }
             case 3, 4 ->
-                new Command.Match(
-                        party.next(), kind(random), transaction, template(party, type, scoped, random), wait, 0);
+                party.next()
+                        .asks(n -> new Request.Match(
+                                n, kind(random), transaction, template(party, type, scoped, random), wait, 0));
             case 5 ->
-                new Command.TakeBatch(
-                        party.next(), transaction, List.of(template(party, type, scoped, random)), wait, 3);
-            case 6 -> new Command.Begin(party.next(), 0, 1 + random.nextInt(300));
+                party.next()
+                        .asks(n -> new Request.TakeBatch(
+                                n, transaction, List.of(template(party, type, scoped, random)), wait, 3));
+            case 6 -> party.next().asks(n -> new Request.Begin(n, 0, 1 + random.nextInt(300)));
             case 7 ->
                 random.nextBoolean()
-                        ? new Command.Commit(party.next(), pick(party.transactions, random), List.of())
-                        : new Command.Abort(party.next(), pick(party.transactions, random));
+                        ? party.next().asks(n -> new Request.Commit(n, pick(party.transactions, random), List.of()))
+                        : party.next().asks(n -> new Request.Abort(n, pick(party.transactions, random)));
             default ->
                 random.nextBoolean()
-                        ? new Command.CancelLease(party.next(), LeaseKind.ENTRY, pick(party.entries, random))
-                        : new Command.RenewLease(party.next(), LeaseKind.ENTRY, pick(party.entries, random), 200);
+                        ? party.next()
+                                .asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, pick(party.entries, random)))
+                        : party.next()
+                                .asks(n ->
+                                        new Request.RenewLease(n, LeaseKind.ENTRY, pick(party.entries, random), 200));
         };
     }
 
@@ -220,23 +226,33 @@ final class ScopedWorld {
         List<Template> templates = List.of(anyTemplate(random));
         return switch (random.nextInt(26)) {
             case 22, 23, 24, 25 -> attackOnLocks(random);
-            case 0, 1, 2 -> new Command.Write(a.next(), anyTransaction(random), anyEntry(random));
+            case 0, 1, 2 -> a.next().asks(n -> new Request.Write(n, anyTransaction(random), anyEntry(random)));
             case 3 ->
-                new Command.WriteBatch(a.next(), anyTransaction(random), List.of(anyEntry(random), anyEntry(random)));
+                a.next()
+                        .asks(n -> new Request.WriteBatch(
+                                n, anyTransaction(random), List.of(anyEntry(random), anyEntry(random))));
             case 4, 5, 6, 7 ->
-                new Command.Match(
-                        a.next(),
-                        kind(random),
-                        anyTransaction(random),
-                        anyTemplate(random),
-                        random.nextInt(60),
-                        random.nextInt(5) == 0 ? 100 : 0);
-            case 8 -> new Command.TakeBatch(a.next(), anyTransaction(random), templates, random.nextInt(60), 100);
-            case 9 -> new Command.Begin(a.next(), random.nextBoolean() ? 0 : (1L << 41) + random.nextInt(9), 100);
-            case 10 -> new Command.Commit(a.next(), anyTransaction(random), List.of(anyEntry(random)));
-            case 11 -> new Command.Abort(a.next(), anyTransaction(random));
-            case 12, 13 -> new Command.CancelLease(a.next(), anyKind(random), anyId(random));
-            case 14, 15 -> new Command.RenewLease(a.next(), anyKind(random), anyId(random), 1 + random.nextInt(90));
+                a.next()
+                        .asks(n -> new Request.Match(
+                                n,
+                                kind(random),
+                                anyTransaction(random),
+                                anyTemplate(random),
+                                random.nextInt(60),
+                                random.nextInt(5) == 0 ? 100 : 0));
+            case 8 ->
+                a.next()
+                        .asks(n ->
+                                new Request.TakeBatch(n, anyTransaction(random), templates, random.nextInt(60), 100));
+            case 9 ->
+                a.next()
+                        .asks(n ->
+                                new Request.Begin(n, random.nextBoolean() ? 0 : (1L << 41) + random.nextInt(9), 100));
+            case 10 -> a.next().asks(n -> new Request.Commit(n, anyTransaction(random), List.of(anyEntry(random))));
+            case 11 -> a.next().asks(n -> new Request.Abort(n, anyTransaction(random)));
+            case 12, 13 -> a.next().asks(n -> new Request.CancelLease(n, anyKind(random), anyId(random)));
+            case 14, 15 ->
+                a.next().asks(n -> new Request.RenewLease(n, anyKind(random), anyId(random), 1 + random.nextInt(90)));
             case 16 -> new PlainCommand.DefineType(a.session, TYPES.get(random.nextInt(TYPES.size())));
             case 17 -> new PlainCommand.DescribeType(a.session, random.nextInt(12));
             default -> attackOfAnotherKind(random, templates);
@@ -246,13 +262,17 @@ final class ScopedWorld {
     private Command attackOnLocks(Random random) {
         Party a = scopedA;
         return switch (random.nextInt(6)) {
-            case 0, 1 -> new Command.AcquireLock(a.next(), random.nextInt(9) > 0 ? LOCK : "other", random.nextInt(60));
-            case 2 -> new Command.ReleaseLock(a.next(), LOCK, anyToken(random));
-            case 3 -> new Command.AwaitSignal(a.next(), LOCK, anyToken(random), "full", random.nextInt(60));
-            case 4 -> new Command.Signal(a.next(), LOCK, anyToken(random), "full", random.nextBoolean());
+            case 0, 1 ->
+                a.next()
+                        .asks(n ->
+                                new Request.AcquireLock(n, random.nextInt(9) > 0 ? LOCK : "other", random.nextInt(60)));
+            case 2 -> a.next().asks(n -> new Request.ReleaseLock(n, LOCK, anyToken(random)));
+            case 3 ->
+                a.next().asks(n -> new Request.AwaitSignal(n, LOCK, anyToken(random), "full", random.nextInt(60)));
+            case 4 -> a.next().asks(n -> new Request.Signal(n, LOCK, anyToken(random), "full", random.nextBoolean()));
             default -> {
-                var write = new Command.Write(a.next(), anyTransaction(random), anyEntry(random));
-                yield new Command.Guarded(List.of(new Command.Guard(LOCK, anyToken(random))), write);
+                var write = a.next().asks(n -> new Request.Write(n, anyTransaction(random), anyEntry(random)));
+                yield Asked.guarded(List.of(new Request.Guard(LOCK, anyToken(random))), write);
             }
         };
     }
@@ -270,13 +290,14 @@ final class ScopedWorld {
         Party a = scopedA;
         return switch (random.nextInt(10)) {
             case 0 -> new PlainCommand.TakeCensus(a.session);
-            case 1 -> new Command.OpenContents(a.next(), anyTransaction(random), templates, 100, 100, 10);
-            case 2 -> new Command.ReadContents(a.next(), random.nextInt(5), 0, 10);
-            case 3 -> new Command.Register(a.next(), anyTransaction(random), EventKind.WRITTEN, templates, LONG);
-            case 4 -> new Command.OpenScope(a.next(), new SessionId(1, 77), 10, anyTransaction(random), "text", 10);
-            case 5 -> new Command.GetState(a.next(), anyTransaction(random));
-            case 6 -> new Command.Settle(a.next(), anyTransaction(random), random.nextBoolean(), 0);
-            case 7 -> new Command.Withdraw(a.next(), 1_000 + random.nextInt(3_000));
+            case 1 -> a.next().asks(n -> new Request.OpenContents(n, anyTransaction(random), templates, 100, 100, 10));
+            case 2 -> a.next().asks(n -> new Request.ReadContents(n, random.nextInt(5), 0, 10));
+            case 3 ->
+                a.next().asks(n -> new Request.Register(n, anyTransaction(random), EventKind.WRITTEN, templates, LONG));
+            case 4 -> a.next().asks(n -> new Request.OpenScope(n, 1, 77, 10, anyTransaction(random), "text", 10));
+            case 5 -> a.next().asks(n -> new Request.GetState(n, anyTransaction(random)));
+            case 6 -> a.next().asks(n -> new Request.Settle(n, anyTransaction(random), random.nextBoolean(), 0));
+            case 7 -> a.next().asks(n -> new Request.Withdraw(n, 1_000 + random.nextInt(3_000)));
             case 8 ->
                 new PlainCommand.Acknowledge(a.session, a.sequence - 50, new long[] {a.sequence - random.nextInt(9)});
             default -> new PlainCommand.AcknowledgeEvents(a.session, random.nextInt(9));

@@ -2,13 +2,13 @@ package org.gridspace.server.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.TransactionState;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 /** Transactions whose number a client has chosen. */
@@ -16,10 +16,10 @@ class SharedTransactionTest extends TransactionScenario {
     @Test
     void number_inUseOrTooSmall_isRefused() {
         share(SHARED, MINUTE);
-        refused(new Command.Begin(origin(), SHARED, MINUTE), Refusal.BAD_REQUEST);
-        refused(new Command.Begin(origin(), 7, MINUTE), Refusal.BAD_REQUEST);
-        refused(new Command.Begin(origin(), -1, MINUTE), Refusal.BAD_REQUEST);
-        refused(new Command.Begin(origin(), SHARED + 1, 0), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.Begin(n, SHARED, MINUTE)), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.Begin(n, 7, MINUTE)), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.Begin(n, -1, MINUTE)), Refusal.BAD_REQUEST);
+        refused(origin().asks(n -> new Request.Begin(n, SHARED + 1, 0)), Refusal.BAD_REQUEST);
         assertThat(settle(SHARED, false, 0)).isEqualTo(new Outcome.Settled(TransactionState.ABORTED, true));
         share(SHARED, MINUTE);
     }
@@ -63,38 +63,42 @@ class SharedTransactionTest extends TransactionScenario {
         tick(1_000);
         assertThat(completed).hasSize(1).first().asString().contains("UNKNOWN_TRANSACTION");
         assertThat(takeUnder(0)).isEqualTo("x,y");
-        refused(new Command.GetState(origin(), SHARED), Refusal.UNKNOWN_TRANSACTION);
+        refused(origin().asks(n -> new Request.GetState(n, SHARED)), Refusal.UNKNOWN_TRANSACTION);
     }
 
     @Test
     void lease_renewedAndCancelled_byAnySession() {
         share(SHARED, 1_000);
         session = open(2, 20_000);
-        assertThat(apply(new Command.RenewLease(origin(), LeaseKind.TRANSACTION, SHARED, 5_000)))
+        assertThat(apply(origin().asks(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, SHARED, 5_000))))
                 .isEqualTo(new Outcome.Granted(now + 5_000));
         tick(4_000);
-        assertThat(apply(new Command.GetState(origin(), SHARED)))
+        assertThat(apply(origin().asks(n -> new Request.GetState(n, SHARED))))
                 .isEqualTo(new Outcome.StateIs(TransactionState.ACTIVE));
-        done(new Command.CancelLease(origin(), LeaseKind.TRANSACTION, SHARED));
-        refused(new Command.RenewLease(origin(), LeaseKind.TRANSACTION, SHARED, 5_000), Refusal.UNKNOWN_TRANSACTION);
-        refused(new Command.Write(origin(), SHARED, entry(1, base, "x", "y")), Refusal.UNKNOWN_TRANSACTION);
+        done(origin().asks(n -> new Request.CancelLease(n, LeaseKind.TRANSACTION, SHARED)));
+        refused(
+                origin().asks(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, SHARED, 5_000)),
+                Refusal.UNKNOWN_TRANSACTION);
+        refused(
+                origin().asks(n -> new Request.Write(n, SHARED, entry(1, base, "x", "y"))),
+                Refusal.UNKNOWN_TRANSACTION);
     }
 
     @Test
     void settle_repeatedUnderItsNumber_hasTheSameOutcome() {
         share(SHARED, MINUTE);
-        var commit = new Command.Settle(origin(), SHARED, true, 0);
+        var commit = origin().asks(n -> new Request.Settle(n, SHARED, true, 0));
         Outcome committed = new Outcome.Settled(TransactionState.COMMITTED, true);
         assertThat(apply(commit)).isEqualTo(committed);
         assertThat(apply(commit)).isEqualTo(committed);
-        refused(new Command.Settle(origin(), SHARED, true, 0), Refusal.UNKNOWN_TRANSACTION);
+        refused(origin().asks(n -> new Request.Settle(n, SHARED, true, 0)), Refusal.UNKNOWN_TRANSACTION);
     }
 
     @Test
     void settle_anotherSessionsOwnTransaction_isUnknown() {
         long own = begin(MINUTE);
         session = open(2, 20_000);
-        refused(new Command.Settle(origin(), own, true, 0), Refusal.UNKNOWN_TRANSACTION);
-        refused(new Command.Join(origin(), own, bytes("p"), 1), Refusal.CANNOT_JOIN);
+        refused(origin().asks(n -> new Request.Settle(n, own, true, 0)), Refusal.UNKNOWN_TRANSACTION);
+        refused(origin().asks(n -> new Request.Join(n, own, 1, bytes("p"))), Refusal.CANNOT_JOIN);
     }
 }

@@ -13,6 +13,7 @@ import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 
 /** Commands and outcomes in readable form, and compared by content. */
 final class Show {
@@ -78,15 +79,16 @@ final class Show {
     }
 
     static String of(Command command) {
-        if (command instanceof Command.Match match) {
-            return of(match.origin()) + " " + match.kind() + under(match.transaction()) + of(match.template())
-                    + " wait " + match.timeoutMillis() + " hold " + match.holdMillis();
-        } else if (command instanceof Command.Write write) {
-            return of(write.origin()) + " WRITE" + under(write.transaction()) + of(write.entry());
-        } else if (command instanceof Command.Commit commit) {
+        if (Asked.in(command) instanceof Request.Match match) {
+            return of(((Command.OfSession) command).origin()) + " " + match.kind() + under(match.transaction())
+                    + of(match.template()) + " wait " + match.timeoutMillis() + " hold " + match.holdMillis();
+        } else if (Asked.in(command) instanceof Request.Write write) {
+            return of(((Command.OfSession) command).origin()) + " WRITE" + under(write.transaction())
+                    + of(write.entry());
+        } else if (Asked.in(command) instanceof Request.Commit commit) {
             var entries = new StringBuilder();
             commit.lastWrites().forEach(entry -> entries.append(of(entry)));
-            return of(commit.origin()) + " COMMIT " + commit.transaction() + entries;
+            return of(((Command.OfSession) command).origin()) + " COMMIT " + commit.transaction() + entries;
         } else if (command instanceof PlainCommand.Acknowledge acknowledge) {
             return acknowledge.session() + " ACK " + acknowledge.floor() + Arrays.toString(acknowledge.above());
         }
@@ -96,18 +98,20 @@ final class Show {
     }
 
     private static String ofRare(Command command) {
-        if (command instanceof Command.TakeBatch take) {
-            return of(take.origin()) + " TAKE BATCH" + under(take.transaction()) + ofTemplates(take.templates())
-                    + " wait " + take.timeoutMillis() + " most " + take.maxEntries();
-        } else if (command instanceof Command.WriteBatch write) {
-            return of(write.origin()) + " WRITE BATCH" + under(write.transaction())
+        if (Asked.in(command) instanceof Request.TakeBatch take) {
+            return of(((Command.OfSession) command).origin()) + " TAKE BATCH" + under(take.transaction())
+                    + ofTemplates(take.templates()) + " wait " + take.timeoutMillis() + " most " + take.maxEntries();
+        } else if (Asked.in(command) instanceof Request.WriteBatch write) {
+            return of(((Command.OfSession) command).origin()) + " WRITE BATCH" + under(write.transaction())
                     + write.entries().stream().map(Show::of).toList();
-        } else if (command instanceof Command.OpenContents open) {
-            return of(open.origin()) + " OPEN" + under(open.transaction()) + ofTemplates(open.templates()) + " for "
-                    + open.leaseMillis() + " most " + open.maxEntries() + " count " + open.count();
-        } else if (command instanceof Command.Register register) {
-            return of(register.origin()) + " REGISTER " + register.kind() + under(register.transaction())
-                    + ofTemplates(register.templates()) + " for " + register.leaseMillis();
+        } else if (Asked.in(command) instanceof Request.OpenContents open) {
+            return of(((Command.OfSession) command).origin()) + " OPEN" + under(open.transaction())
+                    + ofTemplates(open.templates()) + " for " + open.leaseMillis() + " most " + open.maxEntries()
+                    + " count " + open.count();
+        } else if (Asked.in(command) instanceof Request.Register register) {
+            return of(((Command.OfSession) command).origin()) + " REGISTER " + register.kind()
+                    + under(register.transaction()) + ofTemplates(register.templates()) + " for "
+                    + register.leaseMillis();
         }
         return command.toString();
     }

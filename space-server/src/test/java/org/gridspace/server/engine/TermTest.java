@@ -14,6 +14,7 @@ import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
 class TermTest extends TransactionScenario {
@@ -30,7 +31,8 @@ class TermTest extends TransactionScenario {
     }
 
     private long enlist(long number, long id) {
-        assertThat(apply(new Command.Enlist(origin(), number, MANAGER, id))).isEqualTo(new Outcome.Blocked());
+        assertThat(apply(origin().asks(n -> new Request.Enlist(n, number, id, MANAGER))))
+                .isEqualTo(new Outcome.Blocked());
         done(new OutsideCommand.ManagerIs(number, "m"));
         done(new OutsideCommand.Joined(number));
         return number;
@@ -54,8 +56,8 @@ class TermTest extends TransactionScenario {
         long taken = sequence;
         beginTermAfter(DOWN);
         attach();
-        var again = new Command.Match(
-                new Command.Origin(session, taken), MatchKind.TAKE, 0, template(base, null, null), 0, 0);
+        var again = new Command.Origin(session, taken)
+                .asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template(base, null, null), 0, 0));
         assertThat(text(apply(again))).isEqualTo("x,1");
     }
 
@@ -80,7 +82,7 @@ class TermTest extends TransactionScenario {
      */
     @Test
     void wait_thatHasEnded_isNotBegunAgainByItsRepeatedRequest() {
-        var take = new Command.Match(origin(), MatchKind.TAKE, 0, template(base, null, null), 100, 0);
+        var take = origin().asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template(base, null, null), 100, 0));
         assertThat(apply(take)).isEqualTo(new Outcome.Blocked());
         beginTermAfter(1);
         attach();
@@ -100,17 +102,17 @@ class TermTest extends TransactionScenario {
         tick(499);
         writeUnder(own, "x", "1");
         tick(1);
-        refused(new Command.Abort(origin(), own), Refusal.UNKNOWN_TRANSACTION);
+        refused(origin().asks(n -> new Request.Abort(n, own)), Refusal.UNKNOWN_TRANSACTION);
         tick(199);
         writeUnder(SHARED, "x", "2");
         tick(1);
-        refused(new Command.Abort(origin(), SHARED), Refusal.UNKNOWN_TRANSACTION);
+        refused(origin().asks(n -> new Request.Abort(n, SHARED)), Refusal.UNKNOWN_TRANSACTION);
     }
 
     @Test
     void transactionThatWasRenewed_hasTheLeaseOfItsLastRenewal() {
         long own = begin(500);
-        apply(new Command.RenewLease(origin(), LeaseKind.TRANSACTION, own, 2_000));
+        apply(origin().asks(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, own, 2_000)));
         beginTermAfter(DOWN);
         attach();
         tick(1_999);
@@ -120,7 +122,7 @@ class TermTest extends TransactionScenario {
     @Test
     void longerRestOfALease_isNotCutShort() {
         long own = begin(5_000);
-        apply(new Command.RenewLease(origin(), LeaseKind.TRANSACTION, own, 5_000));
+        apply(origin().asks(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, own, 5_000)));
         beginTermAfter(0);
         attach();
         tick(4_999);
@@ -130,7 +132,8 @@ class TermTest extends TransactionScenario {
     @Test
     void entriesAndRegistrations_endWhileNobodyLeads() {
         write(100, base, "x", "1");
-        apply(new Command.Register(origin(), 0, EventKind.AVAILABLE, List.of(template(base, null, null)), 100));
+        apply(origin().asks(n ->
+                new Request.Register(n, 0, EventKind.AVAILABLE, List.of(template(base, null, null)), 100)));
         beginTermAfter(100);
         attach();
         assertThat(take(base, null, null)).isEqualTo("nothing");
@@ -182,7 +185,8 @@ class TermTest extends TransactionScenario {
     /** What would hear of an abort has ended before it if its time was up. */
     @Test
     void entryThatExpiredWhileNobodyLed_isNotHeardOfWhenItsTakerAborts() {
-        apply(new Command.Register(origin(), 0, EventKind.AVAILABLE, List.of(template(base, null, null)), FOREVER));
+        apply(origin().asks(n ->
+                new Request.Register(n, 0, EventKind.AVAILABLE, List.of(template(base, null, null)), FOREVER)));
         write(100, base, "x", "1");
         assertThat(takeUnder(enlist(SHARED, 7))).isEqualTo("x,1");
         assertThat(engine.state().sessions().get(session).events().size()).isOne(); // of its being written

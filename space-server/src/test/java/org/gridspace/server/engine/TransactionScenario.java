@@ -12,6 +12,7 @@ import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 
 /** An {@link EngineScenario} that also records what is to be done outside. */
 abstract class TransactionScenario extends EngineScenario {
@@ -55,11 +56,12 @@ abstract class TransactionScenario extends EngineScenario {
     }
 
     void share(long number, long lease) {
-        assertThat(apply(new Command.Begin(origin(), number, lease))).isInstanceOf(Outcome.Begun.class);
+        assertThat(apply(origin().asks(n -> new Request.Begin(n, number, lease))))
+                .isInstanceOf(Outcome.Begun.class);
     }
 
     void writeUnder(long transaction, String... fields) {
-        assertThat(apply(new Command.Write(origin(), transaction, entry(FOREVER, base, fields))))
+        assertThat(apply(origin().asks(n -> new Request.Write(n, transaction, entry(FOREVER, base, fields)))))
                 .isInstanceOf(Outcome.Written.class);
     }
 
@@ -72,7 +74,7 @@ abstract class TransactionScenario extends EngineScenario {
     }
 
     Outcome settle(long transaction, boolean commit, long waitMillis) {
-        return apply(new Command.Settle(origin(), transaction, commit, waitMillis));
+        return apply(origin().asks(n -> new Request.Settle(n, transaction, commit, waitMillis)));
     }
 
     void refused(Command command, Refusal reason) {

@@ -6,6 +6,7 @@ import java.util.Random;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.OutsideCommand;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 
 /** Random commands about transactions as a whole, with few numbers, managers and participants, so that they meet. */
 final class TransactionSource {
@@ -30,12 +31,19 @@ final class TransactionSource {
     /** What a session may ask. */
     Command.OfSession asked(Command.Origin origin, long transaction) {
         return switch (random.nextInt(10)) {
-            case 0, 1, 2, 3 -> new Command.Enlist(origin, number(), stranger().clone(), random.nextInt(2));
-            case 4, 5, 6 -> new Command.Join(origin, transaction, stranger().clone(), random.nextInt(8) == 0 ? 2 : 1);
-            case 7 -> new Command.GetState(origin, transaction);
+            case 0, 1, 2, 3 ->
+                origin.asks(n -> new Request.Enlist(
+                        n, number(), random.nextInt(2), stranger().clone()));
+            case 4, 5, 6 ->
+                origin.asks(n -> new Request.Join(
+                        n,
+                        transaction,
+                        random.nextInt(8) == 0 ? 2 : 1,
+                        stranger().clone()));
+            case 7 -> origin.asks(n -> new Request.GetState(n, transaction));
             default ->
-                new Command.Settle(
-                        origin, transaction, random.nextInt(4) > 0, random.nextBoolean() ? 0 : random.nextInt(300) - 1);
+                origin.asks(n -> new Request.Settle(
+                        n, transaction, random.nextInt(4) > 0, random.nextBoolean() ? 0 : random.nextInt(300) - 1));
         };
     }
 

@@ -17,6 +17,7 @@ import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -28,7 +29,7 @@ class CommandCodecTest {
     @Test
     void samples_areOfEveryKind() {
         var kinds = new HashSet<Class<?>>();
-        CommandSamples.all().forEach(command -> kinds.add(command.getClass()));
+        CommandSamples.all().forEach(command -> kinds.add(CommandForm.typeOf(command)));
         assertThat(kinds).containsExactlyInAnyOrderElementsOf(RandomCommands.kinds());
     }
 
@@ -37,7 +38,7 @@ class CommandCodecTest {
     void samples_haveTheirGoldenBytes() throws Exception {
         var lines = new StringBuilder();
         for (Command command : CommandSamples.all()) {
-            String name = command.getClass().getSimpleName();
+            String name = CommandForm.typeOf(command).getSimpleName();
             String hex = HexFormat.of().formatHex(CommandCodec.encode(command));
             lines.append(name).append(": ").append(hex).append('\n');
         }
@@ -172,7 +173,8 @@ class CommandCodecTest {
     @Test
     void largerEntryThanAny_isNotWritten() {
         var entry = new NewEntry(1, new byte[PackedFields.MAX_BYTES + 1], 1);
-        assertThatThrownBy(() -> CommandCodec.encode(new Command.Write(new Command.Origin(1, 1), 0, entry)))
+        assertThatThrownBy(
+                        () -> CommandCodec.encode(new Command.Origin(1, 1).asks(n -> new Request.Write(n, 0, entry))))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.server.engine.Asked;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.OutsideCommand;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -26,7 +26,9 @@ import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapReference;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 
 /** One or more commands of each kind. */
 final class CommandSamples {
@@ -71,7 +73,7 @@ final class CommandSamples {
                 new PlainCommand.DefineType(4, EntryType.ANY),
                 new PlainCommand.DescribeType(0, -1),
                 new PlainCommand.TakeCensus(0),
-                new Command.OpenScope(ORIGIN, ID, 10_000, 77, "job", EVER),
+                ORIGIN.asks(n -> new Request.OpenScope(n, ID.high(), ID.low(), 10_000, 77, "job", EVER)),
                 new ServiceCommand.Tick(),
                 new ServiceCommand.BeginTerm(-3),
                 new ServiceCommand.RaiseLevel(2),
@@ -81,17 +83,18 @@ final class CommandSamples {
 
     private static List<Command> ofEntries() {
         var all = new ArrayList<Command>(List.of(
-                new Command.Write(ORIGIN, 0, ENTRY),
-                new Command.Write(ORIGIN, 1L << 40, new NewEntry(1, new byte[0], EVER)),
-                new Command.Withdraw(ORIGIN, 299),
-                new Command.WriteBatch(ORIGIN, 5, List.of(ENTRY, ENTRY)),
-                new Command.TakeBatch(ORIGIN, 0, List.of(TEMPLATE, new Template(0, new byte[0])), 0, EVER)));
+                ORIGIN.asks(n -> new Request.Write(n, 0, ENTRY)),
+                ORIGIN.asks(n -> new Request.Write(n, 1L << 40, new NewEntry(1, new byte[0], EVER))),
+                ORIGIN.asks(n -> new Request.Withdraw(n, 299)),
+                ORIGIN.asks(n -> new Request.WriteBatch(n, 5, List.of(ENTRY, ENTRY))),
+                ORIGIN.asks(n ->
+                        new Request.TakeBatch(n, 0, List.of(TEMPLATE, new Template(0, new byte[0])), 0, EVER))));
         for (MatchKind kind : MatchKind.values()) {
-            all.add(new Command.Match(ORIGIN, kind, 0, TEMPLATE, EVER, 0));
+            all.add(ORIGIN.asks(n -> new Request.Match(n, kind, 0, TEMPLATE, EVER, 0)));
         }
         for (Comparison comparison : Comparison.values()) {
             var template = new Template(1, packed("z"), List.of(new Condition(0, comparison, bytes("value"))));
-            all.add(new Command.Match(ORIGIN, MatchKind.TAKE, 0, template, -1, 5_000));
+            all.add(ORIGIN.asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, -1, 5_000)));
         }
         return all;
     }
@@ -99,33 +102,33 @@ final class CommandSamples {
     private static List<Command> ofGrants() {
         var all = new ArrayList<Command>();
         for (LeaseKind kind : LeaseKind.values()) {
-            all.add(new Command.RenewLease(ORIGIN, kind, 9, EVER));
-            all.add(new Command.CancelLease(ORIGIN, kind, 9));
+            all.add(ORIGIN.asks(n -> new Request.RenewLease(n, kind, 9, EVER)));
+            all.add(ORIGIN.asks(n -> new Request.CancelLease(n, kind, 9)));
         }
-        all.add(new Command.OpenContents(ORIGIN, 0, List.of(TEMPLATE), 1_000, EVER, 256));
-        all.add(new Command.ReadContents(ORIGIN, 4, 1_000_000, -1));
+        all.add(ORIGIN.asks(n -> new Request.OpenContents(n, 0, List.of(TEMPLATE), 1_000, EVER, 256)));
+        all.add(ORIGIN.asks(n -> new Request.ReadContents(n, 4, 1_000_000, -1)));
         for (EventKind kind : EventKind.values()) {
-            all.add(new Command.Register(ORIGIN, 12, kind, List.of(TEMPLATE), EVER));
+            all.add(ORIGIN.asks(n -> new Request.Register(n, 12, kind, List.of(TEMPLATE), EVER)));
         }
-        all.add(new Command.DeliverDirectly(ORIGIN, 4, "host:1", bytes("listener"), new byte[0]));
+        all.add(ORIGIN.asks(n -> new Request.DeliverDirectly(n, 4, "host:1", bytes("listener"), new byte[0])));
         all.add(new ServiceCommand.Adopted(4, ID));
         all.add(new ServiceCommand.Adopted(4, null));
         all.add(new PlainCommand.AcknowledgeEvents(1, 1_000));
-        all.add(new Command.InheritRegistrations(ORIGIN, ID, 1_000));
+        all.add(ORIGIN.asks(n -> new Request.InheritRegistrations(n, ID.high(), ID.low(), 1_000)));
         return all;
     }
 
     private static List<Command> ofTransactions() {
         return List.of(
-                new Command.Begin(ORIGIN, 0, 1_000),
-                new Command.Commit(ORIGIN, 8, List.of(ENTRY)),
-                new Command.Commit(ORIGIN, 8, List.of()),
-                new Command.Abort(ORIGIN, 8),
-                new Command.Enlist(ORIGIN, 1L << 62, bytes("manager"), -8),
-                new Command.Join(ORIGIN, 1L << 41, bytes("participant"), 2),
-                new Command.GetState(ORIGIN, 8),
-                new Command.Settle(ORIGIN, 8, true, EVER),
-                new Command.Settle(ORIGIN, 8, false, 0));
+                ORIGIN.asks(n -> new Request.Begin(n, 0, 1_000)),
+                ORIGIN.asks(n -> new Request.Commit(n, 8, List.of(ENTRY))),
+                ORIGIN.asks(n -> new Request.Commit(n, 8, List.of())),
+                ORIGIN.asks(n -> new Request.Abort(n, 8)),
+                ORIGIN.asks(n -> new Request.Enlist(n, 1L << 62, -8, bytes("manager"))),
+                ORIGIN.asks(n -> new Request.Join(n, 1L << 41, 2, bytes("participant"))),
+                ORIGIN.asks(n -> new Request.GetState(n, 8)),
+                ORIGIN.asks(n -> new Request.Settle(n, 8, true, EVER)),
+                ORIGIN.asks(n -> new Request.Settle(n, 8, false, 0)));
     }
 
     private static List<Command> ofOutside() {
@@ -150,15 +153,16 @@ final class CommandSamples {
     }
 
     private static List<Command> ofLocks() {
-        var guard = new Command.Guard("scene", 1L << 50);
+        var guard = new Request.Guard("scene", 1L << 50);
         return List.of(
-                new Command.AcquireLock(ORIGIN, "scene", EVER),
-                new Command.ReleaseLock(ORIGIN, "s\u00fc", 1L << 50),
-                new Command.AwaitSignal(ORIGIN, "scene", 1L << 50, "full", 1_000),
-                new Command.Signal(ORIGIN, "scene", 1L << 50, "full", true),
-                new Command.Guarded(List.of(guard), new Command.Write(ORIGIN, 0, ENTRY)),
-                new Command.Guarded(
-                        List.of(guard, new Command.Guard("", 0)), new Command.CancelLease(ORIGIN, LeaseKind.ENTRY, 9)));
+                ORIGIN.asks(n -> new Request.AcquireLock(n, "scene", EVER)),
+                ORIGIN.asks(n -> new Request.ReleaseLock(n, "s\u00fc", 1L << 50)),
+                ORIGIN.asks(n -> new Request.AwaitSignal(n, "scene", 1L << 50, "full", 1_000)),
+                ORIGIN.asks(n -> new Request.Signal(n, "scene", 1L << 50, "full", true)),
+                Asked.guarded(List.of(guard), ORIGIN.asks(n -> new Request.Write(n, 0, ENTRY))),
+                Asked.guarded(
+                        List.of(guard, new Request.Guard("", 0)),
+                        ORIGIN.asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, 9))));
     }
 
     private static List<Command> ofHeaps() {
@@ -178,8 +182,8 @@ final class CommandSamples {
                 new HeapStep.Await(monitor, 1_000),
                 new HeapStep.Watch(true, List.of(1L << 50), 30_000),
                 new HeapStep.End())) {
-            all.add(new HeapCommand.Sync(
-                    ORIGIN,
+            all.add(ORIGIN.asks(n -> new HeapRequest.Sync(
+                    n,
                     new HeapStep(
                             heap,
                             60_000,
@@ -189,18 +193,17 @@ final class CommandSamples {
                             List.of(new HeapStep.Signal(7, true)),
                             List.of(monitor),
                             wait,
-                            List.of(new HeapStep.Wanted(9, 299)))));
+                            List.of(new HeapStep.Wanted(9, 299))))));
         }
-        all.add(new HeapCommand.ReadHeap(ORIGIN, new HeapReading(heap, 7, 300, 0, 1 << 20)));
-        all.add(new HeapCommand.FindHeap(ORIGIN, "scene", heap, 60_000));
+        all.add(ORIGIN.asks(n -> new HeapRequest.ReadHeap(n, new HeapReading(heap, 7, 300, 0, 1 << 20))));
+        all.add(ORIGIN.asks(n -> new HeapRequest.FindHeap(n, "scene", heap, 60_000)));
         for (HeapStep.Wait wait : List.of(
                 new HeapStep.Enter(7, EVER),
                 new HeapCustody.Has(300, List.of(-5L, 8L), true),
                 new HeapCustody.Pin(HeapCustody.Pinning.READ, List.of(8L)),
                 new HeapCustody.Collect(299))) {
-            all.add(new HeapCommand.Sync(
-                    ORIGIN,
-                    new HeapStep(heap, 0, 300, List.of(), List.of(), List.of(), List.of(), wait, List.of(), 77)));
+            all.add(ORIGIN.asks(n -> new HeapRequest.Sync(
+                    n, new HeapStep(heap, 0, 300, List.of(), List.of(), List.of(), List.of(), wait, List.of(), 77))));
         }
         return all;
     }

@@ -14,6 +14,8 @@ import org.gridspace.server.engine.command.Level;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 
 /** Commands of every kind, with anything at all in them that their types allow: made from the records themselves, so that none is forgotten. */
 final class RandomCommands {
@@ -25,7 +27,7 @@ final class RandomCommands {
         this.random = random;
     }
 
-    /** All records that are commands. */
+    /** All records that are commands; for those of sessions, their requests. */
     static List<Class<?>> kinds() {
         var kinds = new ArrayList<Class<?>>();
         collect(Command.class, kinds);
@@ -33,17 +35,20 @@ final class RandomCommands {
     }
 
     private static void collect(Class<?> type, List<Class<?>> kinds) {
-        if (type.isRecord()) {
+        if (type == Command.OfSession.class) {
+            collect(Operation.class, kinds);
+        } else if (!type.isRecord()) {
+            for (Class<?> each : type.getPermittedSubclasses()) {
+                collect(each, kinds);
+            }
+        } else if (!kinds.contains(type)) {
             kinds.add(type);
-            return;
-        }
-        for (Class<?> each : type.getPermittedSubclasses()) {
-            collect(each, kinds);
         }
     }
 
     Command next() {
-        return (Command) record(kinds.get(random.nextInt(kinds.size())));
+        Object made = record(kinds.get(random.nextInt(kinds.size())));
+        return made instanceof Operation request ? new Command.OfSession(number(), request) : (Command) made;
     }
 
     private Object record(Class<?> type) {
@@ -84,10 +89,10 @@ final class RandomCommands {
             return random.longs(random.nextInt(LONGEST)).toArray();
         } else if (type == EntryType.class) {
             return type();
-        } else if (type == Command.OfSession.class) {
+        } else if (type == Request.class) {
             var asked = new ArrayList<Class<?>>();
-            collect(type, asked);
-            asked.remove(Command.Guarded.class);
+            collect(Operation.class, asked);
+            asked.remove(Request.Guarded.class);
             return record(asked.get(random.nextInt(asked.size())));
         } else if (type.isEnum()) {
             return type.getEnumConstants()[random.nextInt(type.getEnumConstants().length)];

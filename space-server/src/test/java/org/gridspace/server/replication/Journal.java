@@ -13,6 +13,7 @@ import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,8 @@ final class Journal implements CommandLog.Replica {
 
     /** A command with so many bytes. */
     static Command command(long number, int bytes) {
-        return new Command.Write(new Command.Origin(number, 1), 0, new NewEntry(1, new byte[bytes], Long.MAX_VALUE));
+        return new Command.Origin(number, 1)
+                .asks(n -> new Request.Write(n, 0, new NewEntry(1, new byte[bytes], Long.MAX_VALUE)));
     }
 
     @Override

@@ -2,15 +2,18 @@ package org.gridspace.server.replication;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.gridspace.server.engine.Asked;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.wire.Request;
 
 /** The two commands of these tests as bytes. */
 final class SmallFormat implements CommandFormat {
     @Override
     public byte[] encode(Command command) {
-        byte[] fields = command instanceof Command.Write write ? write.entry().fields() : new byte[0];
+        byte[] fields =
+                Asked.in(command) instanceof Request.Write write ? write.entry().fields() : new byte[0];
         return ByteBuffer.allocate(9 + fields.length)
-                .put((byte) (command instanceof Command.Write ? 1 : 0))
+                .put((byte) (Asked.in(command) instanceof Request.Write ? 1 : 0))
                 .putLong(command.session())
                 .put(fields)
                 .array();

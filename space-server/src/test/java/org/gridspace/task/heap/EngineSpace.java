@@ -26,7 +26,6 @@ import java.util.function.Supplier;
 import org.gridspace.server.engine.HeapContents;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Level;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
@@ -39,6 +38,8 @@ import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.HeapStretch;
+import org.gridspace.wire.HeapRequest;
+import org.gridspace.wire.Request;
 
 /** A space in this JVM without a network, and processes that use it, each with copies of its own of all shared objects. Thread-safe. */
 final class EngineSpace implements AutoCloseable {
@@ -277,7 +278,7 @@ final class EngineSpace implements AutoCloseable {
             Outcome outcome;
             synchronized (EngineSpace.this) {
                 blocked.put(origin, later);
-                outcome = apply(new HeapCommand.Sync(origin, step));
+                outcome = apply(origin.asks(n -> new HeapRequest.Sync(n, step)));
                 if (!(outcome instanceof Outcome.Blocked)) {
                     blocked.remove(origin);
                     return outcome;
@@ -290,7 +291,8 @@ final class EngineSpace implements AutoCloseable {
                     break;
                 } catch (InterruptedException e) {
                     interrupted = true;
-                    apply(new Command.Withdraw(new Command.Origin(session, nextSequence()), origin.sequence()));
+                    apply(new Command.Origin(session, nextSequence())
+                            .asks(n -> new Request.Withdraw(n, origin.sequence())));
                 } catch (ExecutionException e) {
                     throw new IllegalStateException(e);
                 }
@@ -320,7 +322,8 @@ final class EngineSpace implements AutoCloseable {
         public HeapStretch read(HeapReading reading) {
             requests.incrementAndGet();
             whileReading.run();
-            Outcome outcome = apply(new HeapCommand.ReadHeap(new Command.Origin(session, nextSequence()), reading));
+            Outcome outcome =
+                    apply(new Command.Origin(session, nextSequence()).asks(n -> new HeapRequest.ReadHeap(n, reading)));
             if (outcome instanceof Outcome.HeapRead read) {
                 return read.stretch();
             }

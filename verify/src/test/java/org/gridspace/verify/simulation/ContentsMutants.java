@@ -4,6 +4,7 @@ import java.util.Map;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.log.CommandLog;
+import org.gridspace.wire.Request;
 
 /** Replicas whose match sets have too little or too much. */
 final class ContentsMutants {
@@ -42,8 +43,11 @@ final class ContentsMutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            return command instanceof Command.ReadContents read && Mutants.sometimes(read)
-                    ? super.apply(new Command.ReadContents(read.origin(), read.contents(), 0, read.count()), nowMillis)
+            return Mutants.asked(command) instanceof Request.ReadContents read && Mutants.sometimes(command)
+                    ? super.apply(
+                            Mutants.origin(command)
+                                    .asks(n -> new Request.ReadContents(n, read.contents(), 0, read.count())),
+                            nowMillis)
                     : super.apply(command, nowMillis);
         }
     }

@@ -8,6 +8,7 @@ import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
 
 /** Replicas that tell listeners too little or too much. */
 final class EventMutants {
@@ -24,7 +25,7 @@ final class EventMutants {
         private static final long FAR = 2_000_000_000L;
         private static final int LIFE = 12;
 
-        private final Map<Long, Command.CancelLease> due = new HashMap<>();
+        private final Map<Long, Command> due = new HashMap<>();
         private long applied;
 
         Deaf(CommandLog.Replica honest) {
@@ -35,13 +36,15 @@ final class EventMutants {
         public Outcome apply(Command command, long nowMillis) {
             Outcome outcome = super.apply(command, nowMillis);
             applied++;
-            if (command instanceof Command.Register register && outcome instanceof Outcome.Registered registered) {
-                var origin = new Command.Origin(register.origin().session(), FAR + registered.registration());
+            if (Mutants.asked(command) instanceof Request.Register register
+                    && outcome instanceof Outcome.Registered registered) {
+                var origin = new Command.Origin(command.session(), FAR + registered.registration());
                 due.put(
                         applied + LIFE,
-                        new Command.CancelLease(origin, LeaseKind.REGISTRATION, registered.registration()));
+                        origin.asks(
+                                n -> new Request.CancelLease(n, LeaseKind.REGISTRATION, registered.registration())));
             }
-            Command.CancelLease end = due.remove(applied);
+            Command end = due.remove(applied);
             if (end != null) {
                 super.apply(end, nowMillis);
             }
@@ -70,14 +73,15 @@ final class EventMutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof Command.Register register && register.kind() == EventKind.WRITTEN) {
+            if (Mutants.asked(command) instanceof Request.Register register && register.kind() == EventKind.WRITTEN) {
                 return super.apply(
-                        new Command.Register(
-                                register.origin(),
-                                register.transaction(),
-                                EventKind.VISIBLE,
-                                register.templates(),
-                                register.leaseMillis()),
+                        Mutants.origin(command)
+                                .asks(n -> new Request.Register(
+                                        n,
+                                        register.transaction(),
+                                        EventKind.VISIBLE,
+                                        register.templates(),
+                                        register.leaseMillis())),
                         nowMillis);
             }
             return super.apply(command, nowMillis);

@@ -8,7 +8,6 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.heap.HeapChange;
@@ -17,6 +16,7 @@ import org.gridspace.vocabulary.heap.HeapCustody.Pinning;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapReference;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.HeapRequest;
 
 /** Replicas that collect too much, or too little. */
 final class GarbageMutants {
@@ -72,8 +72,8 @@ final class GarbageMutants {
             @Override
             public Outcome apply(Command command, long nowMillis) {
                 return super.apply(
-                        command instanceof HeapCommand.Sync sync
-                                ? new HeapCommand.Sync(sync.origin(), defect.apply(sync.step()))
+                        Mutants.asked(command) instanceof HeapRequest.Sync sync
+                                ? Mutants.origin(command).asks(n -> new HeapRequest.Sync(n, defect.apply(sync.step())))
                                 : command,
                         nowMillis);
             }
@@ -122,21 +122,21 @@ final class GarbageMutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof HeapCommand.Sync sync) {
+            if (Mutants.asked(command) instanceof HeapRequest.Sync sync) {
                 heardMillis.put(sync.step().holder(), nowMillis);
                 if (sync.step().then() instanceof HeapCustody.Has has) {
-                    answerForSilent(sync, has.round(), nowMillis);
+                    answerForSilent(command.session(), sync, has.round(), nowMillis);
                 }
             }
             return super.apply(command, nowMillis);
         }
 
-        private void answerForSilent(HeapCommand.Sync sync, long round, long nowMillis) {
+        private void answerForSilent(long session, HeapRequest.Sync sync, long round, long nowMillis) {
             HeapStep nothing = with(sync.step(), List.of(), new HeapCustody.Has(round, List.of(), true));
             heardMillis.forEach((holder, millis) -> {
                 if (millis + SILENT_MILLIS < nowMillis) {
-                    var origin = new Command.Origin(sync.session(), ++next);
-                    honest.apply(new HeapCommand.Sync(origin, nothing.of(holder)), nowMillis);
+                    var origin = new Command.Origin(session, ++next);
+                    honest.apply(origin.asks(n -> new HeapRequest.Sync(n, nothing.of(holder))), nowMillis);
                 }
             });
         }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.Refusal;
@@ -129,9 +128,11 @@ final class HeapMutants {
         return Mutants.replica(honest -> new Mutants.Honest(honest) {
             @Override
             public Outcome apply(Command command, long nowMillis) {
-                return command instanceof HeapCommand.Sync sync
+                return Mutants.asked(command) instanceof HeapRequest.Sync sync
                         ? super.apply(
-                                new HeapCommand.Sync(sync.origin(), defect.apply(sync.step(), Mutants.sometimes(sync))),
+                                Mutants.origin(command)
+                                        .asks(n -> new HeapRequest.Sync(
+                                                n, defect.apply(sync.step(), Mutants.sometimes(command)))),
                                 nowMillis)
                         : super.apply(command, nowMillis);
             }
@@ -150,9 +151,9 @@ final class HeapMutants {
         @Override
         public Outcome apply(Command command, long nowMillis) {
             Outcome outcome = super.apply(command, nowMillis);
-            if (command instanceof HeapCommand.Sync sync
+            if (Mutants.asked(command) instanceof HeapRequest.Sync sync
                     && outcome instanceof Outcome.Synced synced
-                    && Mutants.sometimes(sync)) {
+                    && Mutants.sometimes(command)) {
                 HeapNews news = synced.news();
                 return new Outcome.Synced(new HeapNews(
                         news.token(),
@@ -195,7 +196,7 @@ final class HeapMutants {
 
     /** Lets go whoever is in a monitor that somebody wants. */
     private static final class GrantsTwice extends Mutants.Honest {
-        private final Map<Long, HeapCommand.Sync> inside = new HashMap<>();
+        private final Map<Long, Long> inside = new HashMap<>();
         private final Map<Long, Long> tokens = new HashMap<>();
         private long next = FAR;
 
@@ -205,12 +206,13 @@ final class HeapMutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (!(command instanceof HeapCommand.Sync sync) || !(sync.step().then() instanceof HeapStep.Enter enter)) {
+            if (!(Mutants.asked(command) instanceof HeapRequest.Sync sync)
+                    || !(sync.step().then() instanceof HeapStep.Enter enter)) {
                 return super.apply(command, nowMillis);
             }
-            HeapCommand.Sync holder = inside.get(enter.node());
+            Long holder = inside.get(enter.node());
             long token = tokens.getOrDefault(enter.node(), 0L);
-            if (holder != null && holder.session() != sync.session()) {
+            if (holder != null && holder != command.session()) {
                 var leave = new HeapStep(
                         sync.step().heap(),
                         0,
@@ -221,11 +223,11 @@ final class HeapMutants {
                         List.of(new HeapStep.Monitor(enter.node(), token)),
                         new HeapStep.Nothing(),
                         List.of());
-                super.apply(new HeapCommand.Sync(new Command.Origin(holder.session(), ++next), leave), nowMillis);
+                super.apply(new Command.Origin(holder, ++next).asks(n -> new HeapRequest.Sync(n, leave)), nowMillis);
             }
             Outcome outcome = super.apply(command, nowMillis);
             if (outcome instanceof Outcome.Synced synced && synced.news().token() != 0) {
-                inside.put(enter.node(), sync);
+                inside.put(enter.node(), command.session());
                 tokens.put(enter.node(), synced.news().token());
             }
             return outcome;
@@ -240,7 +242,7 @@ final class HeapMutants {
         @Override
         public Outcome apply(Command command, long nowMillis) {
             Outcome outcome = super.apply(command, nowMillis);
-            if (command instanceof HeapCommand.Sync sync
+            if (Mutants.asked(command) instanceof HeapRequest.Sync sync
                     && outcome instanceof Outcome.Refused refused
                     && refused.reason() == Refusal.LOCK_LOST
                     && sync.step().then() instanceof HeapStep.Nothing) {
@@ -256,7 +258,7 @@ final class HeapMutants {
                         List.of(),
                         changes.then(),
                         changes.wanted());
-                return super.apply(new HeapCommand.Sync(sync.origin(), late), nowMillis);
+                return super.apply(Mutants.origin(command).asks(n -> new HeapRequest.Sync(n, late)), nowMillis);
             }
             return outcome;
         }
@@ -274,7 +276,7 @@ final class HeapMutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (!(command instanceof HeapCommand.Sync sync)) {
+            if (!(Mutants.asked(command) instanceof HeapRequest.Sync sync)) {
                 return super.apply(command, nowMillis);
             }
             HeapStep step = sync.step();
@@ -294,18 +296,22 @@ final class HeapMutants {
                 }
             }
             Outcome outcome = super.apply(
-                    new HeapCommand.Sync(sync.origin(), with(step, step.held(), step.changes(), signals, step.then())),
+                    Mutants.origin(command)
+                            .asks(n -> new HeapRequest.Sync(
+                                    n, with(step, step.held(), step.changes(), signals, step.then()))),
                     nowMillis);
             if (step.then() instanceof HeapStep.Await await && outcome instanceof Outcome.Blocked) {
                 waiting.computeIfAbsent(await.monitor().node(), any -> new ArrayDeque<>())
-                        .add(sync.session());
+                        .add(command.session());
             }
             return outcome;
         }
 
         private boolean isThere(long session, HeapStep step, long nowMillis) {
             var reading = new HeapReading(step.heap(), 1, 0, 0, 0);
-            return !(super.apply(new HeapCommand.ReadHeap(new Command.Origin(session, ++next), reading), nowMillis)
+            return !(super.apply(
+                                    new Command.Origin(session, ++next).asks(n -> new HeapRequest.ReadHeap(n, reading)),
+                                    nowMillis)
                             instanceof Outcome.Refused refused
                     && refused.reason() == Refusal.SESSION_ENDED);
         }
@@ -320,9 +326,12 @@ final class HeapMutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            return command instanceof HeapCommand.Sync sync && sync.step().then() instanceof HeapStep.Nothing
+            return Mutants.asked(command) instanceof HeapRequest.Sync sync
+                            && sync.step().then() instanceof HeapStep.Nothing
                     ? super.apply(
-                            new HeapCommand.Sync(new Command.Origin(sync.session(), ++next), sync.step()), nowMillis)
+                            new Command.Origin(command.session(), ++next)
+                                    .asks(n -> new HeapRequest.Sync(n, sync.step())),
+                            nowMillis)
                     : super.apply(command, nowMillis);
         }
     }
@@ -334,11 +343,11 @@ final class HeapMutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof HeapCommand.Sync sync
+            if (Mutants.asked(command) instanceof HeapRequest.Sync sync
                     && sync.step().then() instanceof HeapStep.Enter enter
                     && enter.timeoutMillis() == Long.MAX_VALUE
                     && !sync.step().held().isEmpty()
-                    && Mutants.sometimes(sync)) {
+                    && Mutants.sometimes(command)) {
                 return new Outcome.Refused(Refusal.DEADLOCK, "it may come to that");
             }
             return super.apply(command, nowMillis);

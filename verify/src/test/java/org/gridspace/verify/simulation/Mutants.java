@@ -157,8 +157,17 @@ final class Mutants {
     }
 
     /** Every so often, the same on every replica: decided by the request's number. */
-    static boolean sometimes(Command.OfSession command) {
-        return (command.origin().session() * 31 + command.origin().sequence()) % 7 == 0;
+    static boolean sometimes(Command command) {
+        return (command.session() * 31 + origin(command).sequence()) % 7 == 0;
+    }
+
+    /** What a session has asked; null for any other command. */
+    static Request asked(Command command) {
+        return command instanceof Command.OfSession numbered ? numbered.request() : null;
+    }
+
+    static Command.Origin origin(Command command) {
+        return ((Command.OfSession) command).origin();
     }
 
     private static final class LosesWrites extends Honest {
@@ -168,7 +177,7 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            return command instanceof Command.Write write && sometimes(write)
+            return asked(command) instanceof Request.Write write && sometimes(command)
                     ? new Outcome.Written(FAR, Long.MAX_VALUE)
                     : super.apply(command, nowMillis);
         }
@@ -183,9 +192,10 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof Command.Write write) {
-                var origin = new Command.Origin(write.origin().session(), ++next);
-                return super.apply(new Command.Write(origin, write.transaction(), write.entry()), nowMillis);
+            if (asked(command) instanceof Request.Write write) {
+                var origin = new Command.Origin(command.session(), ++next);
+                return super.apply(
+                        origin.asks(n -> new Request.Write(n, write.transaction(), write.entry())), nowMillis);
             }
             return super.apply(command, nowMillis);
         }
@@ -200,10 +210,11 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof Command.Match match && match.kind().takes() && match.timeoutMillis() == 0) {
-                var origin = new Command.Origin(match.origin().session(), ++next);
+            if (asked(command) instanceof Request.Match match && match.kind().takes() && match.timeoutMillis() == 0) {
+                var origin = new Command.Origin(command.session(), ++next);
                 return super.apply(
-                        new Command.Match(origin, match.kind(), match.transaction(), match.template(), 0, 0),
+                        origin.asks(
+                                n -> new Request.Match(n, match.kind(), match.transaction(), match.template(), 0, 0)),
                         nowMillis);
             }
             return super.apply(command, nowMillis);
@@ -217,15 +228,16 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof Command.Match match && match.kind() == MatchKind.TAKE && sometimes(match)) {
+            if (asked(command) instanceof Request.Match match && match.kind() == MatchKind.TAKE && sometimes(command)) {
                 return super.apply(
-                        new Command.Match(
-                                match.origin(),
-                                MatchKind.READ,
-                                match.transaction(),
-                                match.template(),
-                                match.timeoutMillis(),
-                                0),
+                        origin(command)
+                                .asks(n -> new Request.Match(
+                                        n,
+                                        MatchKind.READ,
+                                        match.transaction(),
+                                        match.template(),
+                                        match.timeoutMillis(),
+                                        0)),
                         nowMillis);
             }
             return super.apply(command, nowMillis);
@@ -242,14 +254,14 @@ final class Mutants {
         @Override
         public Outcome apply(Command command, long nowMillis) {
             Outcome outcome = super.apply(command, nowMillis);
-            if (command instanceof Command.Match match
+            if (asked(command) instanceof Request.Match match
                     && match.kind() == MatchKind.READ
                     && match.transaction() == 0
                     && !(outcome instanceof Outcome.Blocked)) {
                 String template =
                         Base64.getEncoder().encodeToString(match.template().fields());
                 Outcome stale = earlier.put(template, outcome);
-                return stale != null && sometimes(match) ? stale : outcome;
+                return stale != null && sometimes(command) ? stale : outcome;
             }
             return outcome;
         }
@@ -263,9 +275,9 @@ final class Mutants {
         @Override
         public Outcome apply(Command command, long nowMillis) {
             Outcome outcome = super.apply(command, nowMillis);
-            if (command instanceof Command.Match match && outcome instanceof Outcome.Found) {
-                long[] above = {match.origin().sequence()};
-                super.apply(new PlainCommand.Acknowledge(match.session(), 0, above), nowMillis);
+            if (asked(command) instanceof Request.Match match && outcome instanceof Outcome.Found) {
+                long[] above = {match.sequence()};
+                super.apply(new PlainCommand.Acknowledge(command.session(), 0, above), nowMillis);
             }
             return outcome;
         }
@@ -278,9 +290,9 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof Command.Abort abort) {
-                Outcome outcome =
-                        super.apply(new Command.Commit(abort.origin(), abort.transaction(), List.of()), nowMillis);
+            if (asked(command) instanceof Request.Abort abort) {
+                Outcome outcome = super.apply(
+                        origin(command).asks(n -> new Request.Commit(n, abort.transaction(), List.of())), nowMillis);
                 return outcome instanceof Outcome.Committed ? new Outcome.Done() : outcome;
             }
             return super.apply(command, nowMillis);
@@ -294,10 +306,12 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof Command.Commit commit && !commit.lastWrites().isEmpty()) {
+            if (asked(command) instanceof Request.Commit commit
+                    && !commit.lastWrites().isEmpty()) {
                 List<NewEntry> fewer =
                         commit.lastWrites().subList(1, commit.lastWrites().size());
-                return super.apply(new Command.Commit(commit.origin(), commit.transaction(), fewer), nowMillis);
+                return super.apply(
+                        origin(command).asks(n -> new Request.Commit(n, commit.transaction(), fewer)), nowMillis);
             }
             return super.apply(command, nowMillis);
         }
@@ -310,8 +324,8 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            return command instanceof Command.Write write
-                    ? super.apply(new Command.Write(write.origin(), 0, write.entry()), nowMillis)
+            return asked(command) instanceof Request.Write write
+                    ? super.apply(origin(command).asks(n -> new Request.Write(n, 0, write.entry())), nowMillis)
                     : super.apply(command, nowMillis);
         }
     }
@@ -323,10 +337,11 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            return command instanceof Command.Match match && match.kind().takes()
+            return asked(command) instanceof Request.Match match && match.kind().takes()
                     ? super.apply(
-                            new Command.Match(
-                                    match.origin(), match.kind(), 0, match.template(), match.timeoutMillis(), 0),
+                            origin(command)
+                                    .asks(n -> new Request.Match(
+                                            n, match.kind(), 0, match.template(), match.timeoutMillis(), 0)),
                             nowMillis)
                     : super.apply(command, nowMillis);
         }
@@ -339,10 +354,11 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof Command.Write write && write.entry().leaseMillis() < Long.MAX_VALUE) {
+            if (asked(command) instanceof Request.Write write && write.entry().leaseMillis() < Long.MAX_VALUE) {
                 NewEntry entry = write.entry();
                 var shorter = new NewEntry(entry.typeId(), entry.fields(), 1 + entry.leaseMillis() / 10);
-                return super.apply(new Command.Write(write.origin(), write.transaction(), shorter), nowMillis);
+                return super.apply(
+                        origin(command).asks(n -> new Request.Write(n, write.transaction(), shorter)), nowMillis);
             }
             return super.apply(command, nowMillis);
         }
@@ -355,11 +371,11 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof Command.WriteBatch batch) {
+            if (asked(command) instanceof Request.WriteBatch batch) {
                 List<NewEntry> fewer = new ArrayList<>(batch.entries());
                 fewer.remove(0);
-                Outcome outcome =
-                        super.apply(new Command.WriteBatch(batch.origin(), batch.transaction(), fewer), nowMillis);
+                Outcome outcome = super.apply(
+                        origin(command).asks(n -> new Request.WriteBatch(n, batch.transaction(), fewer)), nowMillis);
                 if (outcome instanceof Outcome.WrittenBatch written) {
                     long[] ids = new long[written.entryIds().length + 1];
                     return new Outcome.WrittenBatch(ids, new long[ids.length]);
@@ -377,17 +393,18 @@ final class Mutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            if (command instanceof Command.Match match && sometimes(match)) {
+            if (asked(command) instanceof Request.Match match && sometimes(command)) {
                 byte[] fields = match.template().fields().clone();
                 fields[fields.length - 1] ^= 1;
                 return super.apply(
-                        new Command.Match(
-                                match.origin(),
-                                match.kind(),
-                                match.transaction(),
-                                new Template(match.template().typeId(), fields),
-                                match.timeoutMillis(),
-                                0),
+                        origin(command)
+                                .asks(n -> new Request.Match(
+                                        n,
+                                        match.kind(),
+                                        match.transaction(),
+                                        new Template(match.template().typeId(), fields),
+                                        match.timeoutMillis(),
+                                        0)),
                         nowMillis);
             }
             return super.apply(command, nowMillis);

@@ -10,6 +10,7 @@ import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 
 /** Replicas that don't keep to what sessions are promised. */
 final class SessionMutants {
@@ -57,20 +58,21 @@ final class SessionMutants {
         @Override
         public Outcome apply(Command command, long nowMillis) {
             Outcome outcome = super.apply(command, nowMillis);
-            if (command instanceof Command.OpenScope open) {
-                scopes.add(open.id());
+            if (Mutants.asked(command) instanceof Request.OpenScope open) {
+                scopes.add(new SessionId(open.idHigh(), open.idLow()));
             } else if (command instanceof ServiceCommand.AttachSession attach
                     && scopes.contains(attach.id())
                     && outcome instanceof Outcome.SessionOpened opened) {
                 scoped.add(opened.session());
-            } else if (command instanceof Command.Write write) {
-                if (!scoped.contains(write.session())) {
-                    other = write.session();
+            } else if (Mutants.asked(command) instanceof Request.Write write) {
+                if (!scoped.contains(command.session())) {
+                    other = command.session();
                     type = write.entry().typeId();
                 } else if (outcome instanceof Outcome.Refused refused && refused.reason() == ignored) {
                     var entry = new NewEntry(
                             type, write.entry().fields(), write.entry().leaseMillis());
-                    return super.apply(new Command.Write(new Command.Origin(other, ++next), 0, entry), nowMillis);
+                    return super.apply(
+                            new Command.Origin(other, ++next).asks(n -> new Request.Write(n, 0, entry)), nowMillis);
                 }
             }
             return outcome;
@@ -84,7 +86,9 @@ final class SessionMutants {
 
         @Override
         public Outcome apply(Command command, long nowMillis) {
-            return command instanceof Command.Signal ? new Outcome.Done() : super.apply(command, nowMillis);
+            return Mutants.asked(command) instanceof Request.Signal
+                    ? new Outcome.Done()
+                    : super.apply(command, nowMillis);
         }
     }
 }

@@ -2,6 +2,7 @@ package org.gridspace.server.engine.command;
 
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.FoundEntry;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public interface Completions {
             boolean visibility,
             @Nullable FoundEntry entry) {}
 
-    /** A listener that is to be called by the space itself one day, see {@link Command.DeliverDirectly}. */
+    /** A listener that is to be called by the space itself one day, see {@link Request.DeliverDirectly}. */
     record Adoption(long registration, String peer, byte[] listener, byte[] handback) {}
 
     /** The blocked request has this outcome; each is told once. */

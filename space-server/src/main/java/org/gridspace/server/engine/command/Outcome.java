@@ -8,6 +8,7 @@ import org.gridspace.vocabulary.TransactionState;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapStretch;
+import org.gridspace.wire.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** What came of a {@link Command}. Times are space time in milliseconds. Nobody changes the arrays in here. */
@@ -37,7 +38,7 @@ public sealed interface Outcome permits Outcome.Fleeting, Outcome.Kept {
         }
     }
 
-    /** What a {@linkplain Command.Once request that is done once} has brought about. */
+    /** What a {@linkplain Operation.Once request that is done once} has brought about. */
     sealed interface Effect extends Kept {
         @Override
         default Kept effect() {

@@ -2,6 +2,7 @@ package org.gridspace.server.engine.session;
 
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.wire.Request;
 
 /**
  * What a request wants to have.
@@ -12,12 +13,12 @@ import org.gridspace.vocabulary.MatchKind;
  * @param mostEntries 0 for a single entry, otherwise how many a batch has at most
  */
 public record Demand(Command.Origin origin, MatchKind kind, long holdMillis, long mostEntries) {
-    public static Demand of(Command.Match request) {
-        return new Demand(request.origin(), request.kind(), request.holdMillis(), 0);
+    public static Demand of(Request.Match request, Session session) {
+        return new Demand(session.originOf(request), request.kind(), request.holdMillis(), 0);
     }
 
-    public static Demand of(Command.TakeBatch request) {
-        return new Demand(request.origin(), MatchKind.TAKE, 0, request.maxEntries());
+    public static Demand of(Request.TakeBatch request, Session session) {
+        return new Demand(session.originOf(request), MatchKind.TAKE, 0, request.maxEntries());
     }
 
     public boolean takes() {

@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.vocabulary.FoundEntry;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +91,11 @@ public final class Session {
 
     public long number() {
         return number;
+    }
+
+    /** Names a request of its own. */
+    public Command.Origin originOf(Request request) {
+        return new Command.Origin(number, request.sequence());
     }
 
     public SessionId id() {

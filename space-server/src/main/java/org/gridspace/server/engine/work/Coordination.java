@@ -2,7 +2,6 @@ package org.gridspace.server.engine.work;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Effect;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.OutsideCommand;
@@ -14,6 +13,7 @@ import org.gridspace.server.engine.session.Transactions;
 import org.gridspace.server.engine.session.Turn;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.TransactionState;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,7 @@ final class Coordination implements Transaction.Course {
         this.turn = turn;
     }
 
-    Outcome join(Command.Join request, Session session) {
+    Outcome join(Request.Join request, Session session) {
         Transaction transaction = transactions.get(session, request.transaction());
         if (transaction == null) {
             boolean ended = own(request.transaction()) != null;
@@ -58,7 +58,7 @@ final class Coordination implements Transaction.Course {
         }
         if (known != null) {
             return known.progress == Ballot.Progress.EXAMINED
-                    ? answers.later(session, request.origin(), known.joiners)
+                    ? answers.later(session, session.originOf(request), known.joiners)
                     : new Outcome.Done();
         }
         if (ballot.members().size() >= MOST_MEMBERS) {
@@ -66,7 +66,7 @@ final class Coordination implements Transaction.Course {
         }
         Ballot.Member member = ballot.add(request.participant(), request.crashCount());
         turn.toDo(new Effect.Examine(transaction.id(), member.number, member.participant));
-        return answers.later(session, request.origin(), member.joiners);
+        return answers.later(session, session.originOf(request), member.joiners);
     }
 
     void examined(OutsideCommand.MemberIs found) {
@@ -100,7 +100,7 @@ final class Coordination implements Transaction.Course {
     }
 
     /** Commits or aborts a transaction that the session may settle. */
-    Outcome settle(Command.Settle request, Session session) {
+    Outcome settle(Request.Settle request, Session session) {
         if (request.waitMillis() < 0) {
             return refused(Refusal.BAD_REQUEST, "a negative time");
         }
@@ -129,8 +129,8 @@ final class Coordination implements Transaction.Course {
             return new Outcome.Settled(state(transaction), false);
         }
         long until = SpaceTime.after(turn.nowMillis(), request.waitMillis());
-        ballot.settlers().add(new Ballot.Settler(request.origin(), until));
-        session.undecided().add(request.origin().sequence());
+        ballot.settlers().add(new Ballot.Settler(session.originOf(request), until));
+        session.undecided().add(request.sequence());
         transactions.setDue(transaction, ballot.nextMillis());
         return new Outcome.Blocked();
     }

@@ -15,6 +15,7 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.Transactions;
 import org.gridspace.server.engine.session.Turn;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +42,11 @@ public final class Enlistments implements Transaction.Course {
         this.polling = polling;
     }
 
-    Outcome enlist(Command.Enlist request, Session session) {
+    Outcome enlist(Request.Enlist request, Session session) {
         var form = new Foreign.Form(request.manager(), request.id());
         Transaction known = transactions.get(form);
         if (known != null) {
-            return enlisted(known, request.origin(), session);
+            return enlisted(known, session.originOf(request), session);
         }
         if (!transactions.isFree(request.transaction())) {
             return new Outcome.Refused(Refusal.BAD_REQUEST, "this number can't be had");
@@ -57,7 +58,7 @@ public final class Enlistments implements Transaction.Course {
         Transaction transaction = transactions.enlist(
                 request.transaction(), part, this, SpaceTime.after(turn.nowMillis(), EFFECT_MILLIS));
         turn.toDo(new Effect.Identify(transaction.id(), part.manager()));
-        return answers.later(session, request.origin(), part.joiners());
+        return answers.later(session, session.originOf(request), part.joiners());
     }
 
     private Outcome enlisted(Transaction known, Command.Origin origin, Session session) {

@@ -6,8 +6,6 @@ import static org.gridspace.server.engine.entries.Checks.unknownTransaction;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongLists;
 import java.util.List;
-import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Families;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.Checks;
 import org.gridspace.server.engine.entries.Contents;
@@ -18,6 +16,8 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.Transactions;
 import org.gridspace.server.engine.session.Turn;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Families;
+import org.gridspace.wire.Request;
 
 /** Writes, reads and takes entries as sessions ask for it. */
 final class EntryWork implements Families.Entries<Session, Outcome> {
@@ -38,7 +38,7 @@ final class EntryWork implements Families.Entries<Session, Outcome> {
     }
 
     @Override
-    public Outcome write(Command.Write request, Session session) {
+    public Outcome write(Request.Write request, Session session) {
         Outcome.Refused refusal = checks.refusalOf(request.entry());
         if (refusal != null) {
             return refusal;
@@ -54,7 +54,7 @@ final class EntryWork implements Families.Entries<Session, Outcome> {
     }
 
     @Override
-    public Outcome writeBatch(Command.WriteBatch request, Session session) {
+    public Outcome writeBatch(Request.WriteBatch request, Session session) {
         Outcome.Refused refusal = checks.refusalOfAll(request.entries());
         if (refusal != null) {
             return refusal;
@@ -77,7 +77,7 @@ final class EntryWork implements Families.Entries<Session, Outcome> {
     }
 
     @Override
-    public Outcome match(Command.Match request, Session session) {
+    public Outcome match(Request.Match request, Session session) {
         boolean holds = request.holdMillis() > 0;
         if (request.timeoutMillis() < 0
                 || request.holdMillis() < 0
@@ -97,7 +97,7 @@ final class EntryWork implements Families.Entries<Session, Outcome> {
     }
 
     @Override
-    public Outcome takeBatch(Command.TakeBatch request, Session session) {
+    public Outcome takeBatch(Request.TakeBatch request, Session session) {
         if (request.timeoutMillis() < 0 || request.maxEntries() <= 0) {
             return refused(Refusal.BAD_REQUEST, "a negative time, or a batch of nothing");
         }

@@ -5,8 +5,6 @@ import static org.gridspace.server.engine.entries.Checks.refused;
 import static org.gridspace.server.engine.entries.Checks.unknownLease;
 import static org.gridspace.server.engine.entries.Checks.unknownTransaction;
 
-import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Families;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.Checks;
 import org.gridspace.server.engine.session.MatchSet;
@@ -16,6 +14,8 @@ import org.gridspace.server.engine.session.Sessions;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.Transactions;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Families;
+import org.gridspace.wire.Request;
 
 /** Opens and reads match sets, and registers for events, as sessions ask for it. */
 final class GrantWork implements Families.Grants<Session, Outcome> {
@@ -34,7 +34,7 @@ final class GrantWork implements Families.Grants<Session, Outcome> {
     }
 
     @Override
-    public Outcome openContents(Command.OpenContents request, Session session) {
+    public Outcome openContents(Request.OpenContents request, Session session) {
         if (request.leaseMillis() <= 0) {
             return badLease();
         }
@@ -54,7 +54,7 @@ final class GrantWork implements Families.Grants<Session, Outcome> {
     }
 
     @Override
-    public Outcome readContents(Command.ReadContents request, Session session) {
+    public Outcome readContents(Request.ReadContents request, Session session) {
         if (request.afterEntryId() < 0 || request.count() <= 0) {
             return refused(Refusal.BAD_REQUEST, "a page of nothing");
         }
@@ -65,7 +65,7 @@ final class GrantWork implements Families.Grants<Session, Outcome> {
     }
 
     @Override
-    public Outcome register(Command.Register request, Session session) {
+    public Outcome register(Request.Register request, Session session) {
         if (request.leaseMillis() <= 0) {
             return badLease();
         }
@@ -82,12 +82,12 @@ final class GrantWork implements Families.Grants<Session, Outcome> {
     }
 
     @Override
-    public Outcome deliverDirectly(Command.DeliverDirectly request, Session session) {
+    public Outcome deliverDirectly(Request.DeliverDirectly request, Session session) {
         return registrations.deliverDirectly(request, session);
     }
 
     @Override
-    public Outcome inheritRegistrations(Command.InheritRegistrations request, Session session) {
+    public Outcome inheritRegistrations(Request.InheritRegistrations request, Session session) {
         return registrations.inherit(request, session, sessions);
     }
 }

@@ -5,8 +5,6 @@ import static org.gridspace.server.engine.entries.Checks.refused;
 
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.List;
-import org.gridspace.server.engine.command.Families;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.heap.Gathering;
 import org.gridspace.server.engine.heap.HeapNode;
@@ -23,6 +21,8 @@ import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.HeapStretch;
+import org.gridspace.wire.Families;
+import org.gridspace.wire.HeapRequest;
 
 /** What sessions do with shared objects. {@code docs/design/heaps.md} has the reasons. Confined to the engine's thread. */
 final class HeapWork implements Families.Heaps<Session, Outcome> {
@@ -44,7 +44,7 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
     }
 
     @Override
-    public Outcome sync(HeapCommand.Sync request, Session session) {
+    public Outcome sync(HeapRequest.Sync request, Session session) {
         HeapStep step = request.step();
         if (turn.level() < 2) {
             return tooEarly();
@@ -81,7 +81,7 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
         }
     }
 
-    private Outcome perform(SharedHeap heap, HeapCommand.Sync request, Session session, List<Long> kept) {
+    private Outcome perform(SharedHeap heap, HeapRequest.Sync request, Session session, List<Long> kept) {
         HeapStep step = request.step();
         long holder = HeapDemand.holderOf(step, session);
         long dueMillis = heap.collector().dueMillis();
@@ -123,7 +123,7 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
     }
 
     private Outcome enter(
-            SharedHeap heap, HeapCommand.Sync request, Session session, HeapStep.Enter enter, List<Long> kept) {
+            SharedHeap heap, HeapRequest.Sync request, Session session, HeapStep.Enter enter, List<Long> kept) {
         HeapStep step = request.step();
         NamedLock monitor = heap.monitors().obtain(SharedHeap.nameOf(enter.node()));
         if (monitor.isFree() && monitor.line().firstWanted() == null) {
@@ -136,7 +136,7 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
         return new Outcome.Blocked();
     }
 
-    private Outcome watch(SharedHeap heap, HeapCommand.Sync request, Session session, HeapStep.Watch watch) {
+    private Outcome watch(SharedHeap heap, HeapRequest.Sync request, Session session, HeapStep.Watch watch) {
         HeapStep step = request.step();
         var news = new HeapDemand.Watch(watch.changes(), new LongOpenHashSet(watch.known()));
         var demand = HeapDemand.of(step, session, List.of(), news);
@@ -155,7 +155,7 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
     }
 
     /** A step that was done is asked for again: it has the same token, and the news of now. */
-    Outcome again(HeapCommand.Sync request, Outcome.LockGranted receipt, Session session) {
+    Outcome again(HeapRequest.Sync request, Outcome.LockGranted receipt, Session session) {
         SharedHeap heap = heaps.get(request.step().heap());
         return heap == null
                 ? Heaps.unknown()
@@ -163,7 +163,7 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
     }
 
     @Override
-    public Outcome readHeap(HeapCommand.ReadHeap request, Session session) {
+    public Outcome readHeap(HeapRequest.ReadHeap request, Session session) {
         HeapReading reading = request.reading();
         SharedHeap heap = heaps.get(reading.heap());
         if (heap == null) {
@@ -188,7 +188,7 @@ final class HeapWork implements Families.Heaps<Session, Outcome> {
     }
 
     @Override
-    public Outcome findHeap(HeapCommand.FindHeap request, Session session) {
+    public Outcome findHeap(HeapRequest.FindHeap request, Session session) {
         if (turn.level() < 2) {
             return tooEarly();
         } else if (request.leaseMillis() <= 0) {

@@ -4,8 +4,6 @@ import static org.gridspace.server.engine.entries.Checks.badLease;
 import static org.gridspace.server.engine.entries.Checks.unknownLease;
 import static org.gridspace.server.engine.entries.Checks.unknownTransaction;
 
-import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Families;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.Contents;
@@ -18,6 +16,8 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.Transactions;
 import org.gridspace.server.engine.session.Turn;
+import org.gridspace.wire.Families;
+import org.gridspace.wire.Request;
 
 /** What sessions do with leases, of whatever they are. Confined to the engine's thread. */
 final class Leases implements Families.Leases<Session, Outcome> {
@@ -40,7 +40,7 @@ final class Leases implements Families.Leases<Session, Outcome> {
     }
 
     @Override
-    public Outcome renewLease(Command.RenewLease request, Session session) {
+    public Outcome renewLease(Request.RenewLease request, Session session) {
         if (request.leaseMillis() <= 0) {
             return badLease();
         }
@@ -52,7 +52,7 @@ final class Leases implements Families.Leases<Session, Outcome> {
         };
     }
 
-    private <G extends Grant> Outcome renewGrant(Grants<G> grants, Command.RenewLease request) {
+    private <G extends Grant> Outcome renewGrant(Grants<G> grants, Request.RenewLease request) {
         G grant = grants.get(request.id());
         if (grant == null) {
             return unknownLease();
@@ -83,7 +83,7 @@ final class Leases implements Families.Leases<Session, Outcome> {
     }
 
     @Override
-    public Outcome cancelLease(Command.CancelLease request, Session session) {
+    public Outcome cancelLease(Request.CancelLease request, Session session) {
         return switch (request.kind()) {
             case ENTRY -> cancelEntry(request.id());
             case TRANSACTION -> transactionWork.abort(request.id(), session);

@@ -5,8 +5,6 @@ import static org.gridspace.server.engine.entries.Checks.refused;
 import it.unimi.dsi.fastutil.longs.LongLists;
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Families;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.Contents;
@@ -27,6 +25,9 @@ import org.gridspace.server.engine.session.Wait;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.wire.Families;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,7 @@ public final class LockWork implements Families.Locks<Session, Outcome> {
     }
 
     @Override
-    public Outcome acquireLock(Command.AcquireLock request, Session session) {
+    public Outcome acquireLock(Request.AcquireLock request, Session session) {
         if (request.timeoutMillis() < 0 || !isName(request.lock())) {
             return refused(Refusal.BAD_REQUEST, "a negative time, or no name of a lock");
         }
@@ -86,7 +87,7 @@ public final class LockWork implements Families.Locks<Session, Outcome> {
     }
 
     @Override
-    public Outcome releaseLock(Command.ReleaseLock request, Session session) {
+    public Outcome releaseLock(Request.ReleaseLock request, Session session) {
         LockHold hold = hold(request.lock(), request.token(), session);
         if (hold == null) {
             return lost(request.lock(), request.token());
@@ -96,7 +97,7 @@ public final class LockWork implements Families.Locks<Session, Outcome> {
     }
 
     @Override
-    public Outcome awaitSignal(Command.AwaitSignal request, Session session) {
+    public Outcome awaitSignal(Request.AwaitSignal request, Session session) {
         if (request.timeoutMillis() <= 0 || !isName(request.condition())) {
             return refused(Refusal.BAD_REQUEST, "no time to wait, or no name of a condition");
         }
@@ -113,7 +114,7 @@ public final class LockWork implements Families.Locks<Session, Outcome> {
     }
 
     @Override
-    public Outcome signal(Command.Signal request, Session session) {
+    public Outcome signal(Request.Signal request, Session session) {
         LockHold hold = hold(request.lock(), request.token(), session);
         if (hold == null) {
             return lost(request.lock(), request.token());
@@ -125,13 +126,13 @@ public final class LockWork implements Families.Locks<Session, Outcome> {
     }
 
     /** Why a guarded request can't be done now, or null. */
-    public Outcome.@Nullable Refused refusalOf(Command.Guarded guarded) {
+    public Outcome.@Nullable Refused refusalOf(Request.Guarded guarded) {
         if (guarded.guards().isEmpty()
                 || guarded.guards().size() > RequestLimits.GUARDS
-                || !(guarded.request() instanceof Command.Guardable)) {
+                || !(guarded.request() instanceof Operation.Guardable)) {
             return refused(Refusal.BAD_REQUEST, "not to be guarded, or by too many locks");
         }
-        for (Command.Guard guard : guarded.guards()) {
+        for (Request.Guard guard : guarded.guards()) {
             if (hold(guard) == null) {
                 return lost(guard.lock(), guard.token());
             }
@@ -140,13 +141,11 @@ public final class LockWork implements Families.Locks<Session, Outcome> {
     }
 
     /** A guarded request was done: what it has left open depends on the guards. */
-    public void bind(Command.Guarded guarded, Outcome outcome, Session session) {
+    public void bind(Request.Guarded guarded, Outcome outcome, Session session) {
         Transaction transaction = transactions.get(transactionOf(guarded.request(), outcome));
-        Wait wait = outcome instanceof Outcome.Blocked
-                ? session.waits().get(guarded.origin().sequence())
-                : null;
+        Wait wait = outcome instanceof Outcome.Blocked ? session.waits().get(guarded.sequence()) : null;
         List<LockHold> holds = new ArrayList<>(guarded.guards().size());
-        for (Command.Guard guard : guarded.guards()) {
+        for (Request.Guard guard : guarded.guards()) {
             LockHold hold = hold(guard);
             if (hold != null && !holds.contains(hold)) {
                 holds.add(hold);
@@ -253,7 +252,7 @@ public final class LockWork implements Families.Locks<Session, Outcome> {
         return hold != null && hold.lock().name().equals(lock) ? hold : null;
     }
 
-    private @Nullable LockHold hold(Command.Guard guard) {
+    private @Nullable LockHold hold(Request.Guard guard) {
         NamedLock lock = locks.common().get(guard.lock());
         LockHold holder = lock == null ? null : lock.holder();
         return holder != null && holder.token() == guard.token() ? holder : null;
@@ -267,12 +266,12 @@ public final class LockWork implements Families.Locks<Session, Outcome> {
         return !name.isEmpty() && name.length() <= RequestLimits.LOCK_NAME;
     }
 
-    private static long transactionOf(Command.OfSession request, Outcome outcome) {
+    private static long transactionOf(Request request, Outcome outcome) {
         if (outcome instanceof Outcome.Found found && found.transaction() != 0) {
             return found.transaction();
-        } else if (request instanceof Command.Under under) {
+        } else if (request instanceof Operation.Under under) {
             return under.transaction();
         }
-        return request instanceof Command.Settle settle && settle.commit() ? settle.transaction() : 0;
+        return request instanceof Request.Settle settle && settle.commit() ? settle.transaction() : 0;
     }
 }

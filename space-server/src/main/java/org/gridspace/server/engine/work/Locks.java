@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.Deadlines;
@@ -23,6 +22,7 @@ import org.gridspace.server.engine.session.SharedHeap;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.Turn;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,20 +129,27 @@ public final class Locks implements Deadlines.Owner {
     }
 
     /** Lets a request wait for a lock, or first for a condition of it. */
-    public void add(NamedLock lock, Command.Waiting request, Session session, @Nullable String condition) {
+    public void add(NamedLock lock, Operation.Waiting request, Session session, @Nullable String condition) {
         add(lock, request, session, condition, null);
     }
 
     /** As the other one, also for a step in a heap with what it brings along. */
     void add(
             NamedLock lock,
-            Command.Waiting request,
+            Operation.Waiting request,
             Session session,
             @Nullable String condition,
             @Nullable HeapDemand demand) {
         long deadline = SpaceTime.after(turn.nowMillis(), request.timeoutMillis());
         add(new LockWait(
-                lock, request.origin(), session, condition, demand, session.attachment(), ++lastOrder, deadline));
+                lock,
+                session.originOf(request),
+                session,
+                condition,
+                demand,
+                session.attachment(),
+                ++lastOrder,
+                deadline));
     }
 
     /** Puts a wait where it belongs. */

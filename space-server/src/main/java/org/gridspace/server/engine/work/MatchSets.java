@@ -1,7 +1,6 @@
 package org.gridspace.server.engine.work;
 
 import java.util.List;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
@@ -15,6 +14,7 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.Turn;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ public final class MatchSets {
 
     /** Opens a match set and reads its first page; if that is all, nothing is kept. */
     public Outcome open(
-            Command.OpenContents request, List<Pattern> patterns, Session session, @Nullable Transaction transaction) {
+            Request.OpenContents request, List<Pattern> patterns, Session session, @Nullable Transaction transaction) {
         if (grants.isFull()) {
             return new Outcome.Refused(Refusal.LIMIT, "too many match sets");
         }
@@ -54,7 +54,7 @@ public final class MatchSets {
             return new Outcome.ContentsPage(0, expiresAt, true, page.entries());
         }
         grants.add(set);
-        session.keep(request.origin().sequence(), page);
+        session.keep(request.sequence(), page);
         return page;
     }
 

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
@@ -29,6 +28,8 @@ import org.gridspace.server.engine.session.Wait;
 import org.gridspace.server.engine.session.Waits;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,8 +61,8 @@ public final class Matching {
     }
 
     /** Answers a match at once, or lets it wait. */
-    public Outcome match(Command.Match request, Pattern pattern, Session session, @Nullable Transaction transaction) {
-        Demand demand = Demand.of(request);
+    public Outcome match(Request.Match request, Pattern pattern, Session session, @Nullable Transaction transaction) {
+        Demand demand = Demand.of(request, session);
         if (request.holdMillis() > 0 && transactions.isFull()) {
             return new Outcome.Refused(Refusal.LIMIT, "too many transactions");
         }
@@ -78,8 +79,8 @@ public final class Matching {
 
     /** Takes what there is at once, or waits for the first entry. */
     public Outcome takeBatch(
-            Command.TakeBatch request, List<Pattern> patterns, Session session, @Nullable Transaction transaction) {
-        Demand demand = Demand.of(request);
+            Request.TakeBatch request, List<Pattern> patterns, Session session, @Nullable Transaction transaction) {
+        Demand demand = Demand.of(request, session);
         Batch batch = take(demand, patterns, transaction);
         if (!batch.isEmpty()) {
             return deliver(demand, session, transaction, batch);
@@ -90,7 +91,7 @@ public final class Matching {
     }
 
     private Outcome waitFor(
-            Command.Waiting request,
+            Operation.Waiting request,
             Demand demand,
             List<Pattern> patterns,
             Session session,

@@ -2,7 +2,6 @@ package org.gridspace.server.engine.work;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.entries.Checks;
@@ -15,6 +14,9 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Sessions;
 import org.gridspace.server.engine.session.SharedHeap;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.HeapRequest;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,11 +41,12 @@ public final class Questions {
     /** The answer; null if the command has to be applied. */
     public @Nullable Outcome answer(Command command) {
         Session session = sessions.get(command.session());
-        if (session != null && command instanceof HeapCommand request) {
+        Operation asked = command instanceof Command.OfSession numbered ? numbered.request() : null;
+        if (session != null && asked instanceof HeapRequest request) {
             return answer(request, session);
         } else if (session == null || session.scope() != null) {
             return null; // refused, or numbers are to be translated
-        } else if (command instanceof Command.Match match) {
+        } else if (asked instanceof Request.Match match) {
             return read(match, session);
         } else if (command instanceof PlainCommand.DescribeType describe) {
             TypeNode node = types.node(describe.typeId());
@@ -53,13 +56,13 @@ public final class Questions {
     }
 
     /** Reads a node, or brings a process up to date that neither changes nor wants anything, nor keeps the heap alive, nor has to be noted as a holder. */
-    private @Nullable Outcome answer(HeapCommand request, Session session) {
-        if (!isNew(request.origin().sequence(), session)) {
+    private @Nullable Outcome answer(HeapRequest request, Session session) {
+        if (!isNew(request.sequence(), session)) {
             return null;
-        } else if (request instanceof HeapCommand.ReadHeap read) {
+        } else if (request instanceof HeapRequest.ReadHeap read) {
             SharedHeap heap = heaps.get(read.reading().heap());
             return heap == null ? null : HeapWork.read(heap, read.reading());
-        } else if (request instanceof HeapCommand.Sync sync) {
+        } else if (request instanceof HeapRequest.Sync sync) {
             HeapStep step = sync.step();
             SharedHeap heap = heaps.get(step.heap());
             boolean asks = !sync.hasEffect()
@@ -82,12 +85,12 @@ public final class Questions {
                 && session.receipt(sequence) == null;
     }
 
-    private @Nullable Outcome read(Command.Match request, Session session) {
+    private @Nullable Outcome read(Request.Match request, Session session) {
         if (request.kind().takes()
                 || request.transaction() != 0
                 || request.timeoutMillis() < 0
                 || request.holdMillis() != 0
-                || !isNew(request.origin().sequence(), session)
+                || !isNew(request.sequence(), session)
                 || checks.refusalOf(request.template()) != null) {
             return null;
         }

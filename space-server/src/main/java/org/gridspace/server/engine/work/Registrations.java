@@ -5,7 +5,6 @@ import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Outcome;
@@ -29,6 +28,7 @@ import org.gridspace.server.engine.session.Turn;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +69,7 @@ public final class Registrations {
 
     /** Registers; refused beyond the limit. */
     public Outcome register(
-            Command.Register request, List<Pattern> patterns, Session session, @Nullable Transaction transaction) {
+            Request.Register request, List<Pattern> patterns, Session session, @Nullable Transaction transaction) {
         if (grants.isFull()) {
             return new Outcome.Refused(Refusal.LIMIT, "too many registrations");
         }
@@ -101,7 +101,7 @@ public final class Registrations {
     }
 
     /** Lets the space call the listener of a registration one day. */
-    public Outcome deliverDirectly(Command.DeliverDirectly request, Session session) {
+    public Outcome deliverDirectly(Request.DeliverDirectly request, Session session) {
         Registration registration = grants.get(request.registration());
         if (registration == null || registration.session() != session) {
             return Checks.unknownLease();
@@ -207,12 +207,13 @@ public final class Registrations {
     /**
      * A client's session has the registrations of an earlier one, and their events, from here on; except for those that end with a transaction.
      */
-    public Outcome inherit(Command.InheritRegistrations request, Session heir, Sessions sessions) {
+    public Outcome inherit(Request.InheritRegistrations request, Session heir, Sessions sessions) {
         if (turn.level() < 2) {
             return new Outcome.Refused(Refusal.BAD_REQUEST, "registrations end with their session");
         }
-        Session open = sessions.get(request.from());
-        Session from = open == null ? absent.get(request.from()) : open;
+        var earlier = new SessionId(request.idHigh(), request.idLow());
+        Session open = sessions.get(earlier);
+        Session from = open == null ? absent.get(earlier) : open;
         var inherited = new LongRBTreeSet();
         if (from != null && from != heir) {
             from.events().acknowledge(request.eventsArrived());

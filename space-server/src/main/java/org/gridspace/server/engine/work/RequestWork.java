@@ -2,9 +2,6 @@ package org.gridspace.server.engine.work;
 
 import static org.gridspace.server.engine.entries.Checks.refused;
 
-import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Families;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.session.LockWait;
 import org.gridspace.server.engine.session.Session;
@@ -12,6 +9,11 @@ import org.gridspace.server.engine.session.Turn;
 import org.gridspace.server.engine.session.Wait;
 import org.gridspace.server.engine.session.Waits;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.heap.HeapNews;
+import org.gridspace.wire.Families;
+import org.gridspace.wire.HeapRequest;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,8 @@ public final class RequestWork {
     }
 
     /** What a request's outcome is without its being done, or null. */
-    public @Nullable Outcome before(Command.OfSession request, long sequence, Session session) {
+    public @Nullable Outcome before(Operation request, Session session) {
+        long sequence = request.sequence();
         session.renew(turn.nowMillis());
         if (sequence <= 0) {
             return refused(Refusal.BAD_REQUEST, "sequence numbers begin at 1");
@@ -60,7 +63,7 @@ public final class RequestWork {
         }
         Outcome before = session.receipt(sequence);
         if (before != null) {
-            return request instanceof HeapCommand.Sync sync && before instanceof Outcome.LockGranted granted
+            return request instanceof HeapRequest.Sync sync && before instanceof Outcome.LockGranted granted
                     ? heapWork.again(sync, granted, session)
                     : before;
         }
@@ -70,10 +73,10 @@ public final class RequestWork {
         return null;
     }
 
-    private static boolean givesBack(Command.OfSession request) {
-        return request instanceof Command.Withdraw
-                || request instanceof Command.ReleaseLock
-                || request instanceof HeapCommand.Sync sync
+    private static boolean givesBack(Operation request) {
+        return request instanceof Request.Withdraw
+                || request instanceof Request.ReleaseLock
+                || request instanceof HeapRequest.Sync sync
                         && !sync.step().releases().isEmpty()
                         && sync.timeoutMillis() == 0;
     }
@@ -90,23 +93,33 @@ public final class RequestWork {
     }
 
     /** Does a request that hasn't been done. */
-    public Outcome perform(Command.OfSession request, long sequence, Session session) {
+    public Outcome perform(Operation request, Session session) {
         Outcome outcome = request.accept(families, session);
-        // Asked, not tested with instanceof: a class remembers the last interface only that it was tested for, and here
-        // they would take turns.
-        Outcome.Kept receipt = request.receiptOf(outcome);
+        Outcome.Kept receipt = receiptOf(request, outcome);
         if (receipt != null) {
-            session.keep(sequence, receipt);
+            session.keep(request.sequence(), receipt);
         }
         return outcome;
     }
 
-    private Outcome guarded(Command.Guarded guarded, Session session) {
+    /** What a repetition gets instead of being done; null if it is to be done again, or if that is kept already. */
+    private static Outcome.@Nullable Kept receiptOf(Operation request, Outcome outcome) {
+        if (request instanceof HeapRequest.Sync sync && outcome instanceof Outcome.Synced synced) {
+            HeapNews news = synced.news();
+            return sync.hasEffect() || news.token() != 0
+                    ? new Outcome.LockGranted(news.token(), news.signalled())
+                    : null;
+        }
+        // Asked, not tested with instanceof: a class remembers the last interface only that it was tested for.
+        return request.isOnce() ? outcome.effect() : null;
+    }
+
+    private Outcome guarded(Request.Guarded guarded, Session session) {
         Outcome.Refused refusal = lockWork.refusalOf(guarded);
         if (refusal != null) {
             return refusal;
         }
-        Outcome outcome = perform(guarded.request(), guarded.origin().sequence(), session);
+        Outcome outcome = perform((Operation) guarded.request(), session);
         lockWork.bind(guarded, outcome, session);
         return outcome;
     }

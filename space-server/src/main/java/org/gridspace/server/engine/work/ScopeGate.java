@@ -1,7 +1,5 @@
 package org.gridspace.server.engine.work;
 
-import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Families;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.entries.Checks;
 import org.gridspace.server.engine.entries.Contents;
@@ -10,6 +8,8 @@ import org.gridspace.server.engine.session.Scope;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Turn;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Families;
+import org.gridspace.wire.Operation;
 
 /**
  * Where every command of a scoped session comes through before it is done. A command that is new has to be let through or refused
@@ -29,15 +29,14 @@ public final class ScopeGate {
     private final Contents contents;
     private final Checks checks;
     private final Turn turn;
-    private final Families<ScopeView, Command.OfSession> requests;
+    private final Families<ScopeView, Operation> requests;
 
     public ScopeGate(SpaceState state) {
         scopes = state.scopes();
         contents = state.contents();
         checks = state.checks();
         turn = state.turn();
-        var all = new ScopedRequests();
-        requests = new Families<>(all, all, all, all, all, all, all, all);
+        requests = new Families<>(new ScopedRequests());
     }
 
     /** What a session may refer to, for one command. */
@@ -46,7 +45,7 @@ public final class ScopeGate {
     }
 
     /** The request as it is to be done; {@link OutOfScope} if it isn't. */
-    public Command.OfSession pass(Command.OfSession request, ScopeView view) {
+    public Operation pass(Operation request, ScopeView view) {
         return request.accept(requests, view);
     }
 
@@ -55,7 +54,7 @@ public final class ScopeGate {
         return command.accept(new PlainCommands(scopes, view));
     }
 
-    static OutOfScope notDone(Command command) {
+    static OutOfScope notDone(Record command) {
         return new OutOfScope(
                 Refusal.OUT_OF_SCOPE,
                 "not done for a scoped session: " + command.getClass().getSimpleName());

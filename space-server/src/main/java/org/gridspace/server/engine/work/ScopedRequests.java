@@ -2,9 +2,6 @@ package org.gridspace.server.engine.work;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Families;
-import org.gridspace.server.engine.command.HeapCommand;
 import org.gridspace.server.engine.session.OutOfScope;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.vocabulary.Comparison;
@@ -13,41 +10,37 @@ import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.Families;
+import org.gridspace.wire.HeapRequest;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 
 /**
  * What requests a scoped session may make. Every one comes through here before it is done. What passes is the same request in the space's own
  * numbers, with leases cut; the rest is {@link OutOfScope}. See {@link ScopeView} for what is translated.
  */
-final class ScopedRequests
-        implements Families.Entries<ScopeView, Command.OfSession>,
-                Families.Leases<ScopeView, Command.OfSession>,
-                Families.Grants<ScopeView, Command.OfSession>,
-                Families.Transactions<ScopeView, Command.OfSession>,
-                Families.Locks<ScopeView, Command.OfSession>,
-                Families.Heaps<ScopeView, Command.OfSession>,
-                Families.Sessions<ScopeView, Command.OfSession>,
-                Families.Guards<ScopeView, Command.OfSession> {
+final class ScopedRequests implements Families.All<ScopeView, Operation> {
     @Override
-    public Command.OfSession write(Command.Write request, ScopeView view) {
+    public Operation write(Request.Write request, ScopeView view) {
         long transaction = view.transaction(request.transaction());
         List<NewEntry> entries = view.entries(List.of(request.entry()));
-        return new Command.Write(request.origin(), transaction, entries.get(0));
+        return new Request.Write(request.sequence(), transaction, entries.get(0));
     }
 
     @Override
-    public Command.OfSession writeBatch(Command.WriteBatch request, ScopeView view) {
+    public Operation writeBatch(Request.WriteBatch request, ScopeView view) {
         long transaction = view.transaction(request.transaction());
-        return new Command.WriteBatch(request.origin(), transaction, view.entries(request.entries()));
+        return new Request.WriteBatch(request.sequence(), transaction, view.entries(request.entries()));
     }
 
     @Override
-    public Command.OfSession match(Command.Match request, ScopeView view) {
+    public Operation match(Request.Match request, ScopeView view) {
         if (request.holdMillis() != 0) {
             throw new OutOfScope(Refusal.OUT_OF_SCOPE, "a scoped session holds nothing");
         }
         requireRoomToWait(request, view.session());
-        return new Command.Match(
-                request.origin(),
+        return new Request.Match(
+                request.sequence(),
                 request.kind(),
                 view.transaction(request.transaction()),
                 view.template(request.template()),
@@ -56,7 +49,7 @@ final class ScopedRequests
     }
 
     @Override
-    public Command.OfSession takeBatch(Command.TakeBatch request, ScopeView view) {
+    public Operation takeBatch(Request.TakeBatch request, ScopeView view) {
         if (request.templates().size() > ScopeGate.MOST_TEMPLATES) {
             throw new OutOfScope(Refusal.LIMIT, "too many templates for a scoped session");
         }
@@ -69,49 +62,49 @@ final class ScopedRequests
             byRange |= hasRange(template);
         }
         long most = byRange ? Math.min(ScopeGate.MOST_BY_RANGE, request.maxEntries()) : request.maxEntries();
-        return new Command.TakeBatch(request.origin(), transaction, templates, request.timeoutMillis(), most);
+        return new Request.TakeBatch(request.sequence(), transaction, templates, request.timeoutMillis(), most);
     }
 
     @Override
-    public Command.OfSession renewLease(Command.RenewLease request, ScopeView view) {
+    public Operation renewLease(Request.RenewLease request, ScopeView view) {
         long id = view.leaseOf(request.kind(), request.id());
-        return new Command.RenewLease(
-                request.origin(), request.kind(), id, view.scope().cut(request.leaseMillis()));
+        return new Request.RenewLease(
+                request.sequence(), request.kind(), id, view.scope().cut(request.leaseMillis()));
     }
 
     @Override
-    public Command.OfSession cancelLease(Command.CancelLease request, ScopeView view) {
+    public Operation cancelLease(Request.CancelLease request, ScopeView view) {
         long id = view.leaseOf(request.kind(), request.id());
-        return new Command.CancelLease(request.origin(), request.kind(), id);
+        return new Request.CancelLease(request.sequence(), request.kind(), id);
     }
 
     @Override
-    public Command.OfSession openContents(Command.OpenContents request, ScopeView view) {
+    public Operation openContents(Request.OpenContents request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession readContents(Command.ReadContents request, ScopeView view) {
+    public Operation readContents(Request.ReadContents request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession register(Command.Register request, ScopeView view) {
+    public Operation register(Request.Register request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession deliverDirectly(Command.DeliverDirectly request, ScopeView view) {
+    public Operation deliverDirectly(Request.DeliverDirectly request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession inheritRegistrations(Command.InheritRegistrations request, ScopeView view) {
+    public Operation inheritRegistrations(Request.InheritRegistrations request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession begin(Command.Begin request, ScopeView view) {
+    public Operation begin(Request.Begin request, ScopeView view) {
         if (request.transaction() != 0) {
             throw new OutOfScope(Refusal.OUT_OF_SCOPE, "a scoped session has no shared transactions");
         }
@@ -122,67 +115,67 @@ final class ScopedRequests
     }
 
     @Override
-    public Command.OfSession commit(Command.Commit request, ScopeView view) {
+    public Operation commit(Request.Commit request, ScopeView view) {
         long transaction = view.existing(request.transaction());
-        return new Command.Commit(request.origin(), transaction, view.entries(request.lastWrites()));
+        return new Request.Commit(request.sequence(), transaction, view.entries(request.lastWrites()));
     }
 
     @Override
-    public Command.OfSession abort(Command.Abort request, ScopeView view) {
-        return new Command.Abort(request.origin(), view.existing(request.transaction()));
+    public Operation abort(Request.Abort request, ScopeView view) {
+        return new Request.Abort(request.sequence(), view.existing(request.transaction()));
     }
 
     @Override
-    public Command.OfSession enlist(Command.Enlist request, ScopeView view) {
+    public Operation enlist(Request.Enlist request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession join(Command.Join request, ScopeView view) {
+    public Operation join(Request.Join request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession getState(Command.GetState request, ScopeView view) {
+    public Operation getState(Request.GetState request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession settle(Command.Settle request, ScopeView view) {
+    public Operation settle(Request.Settle request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession acquireLock(Command.AcquireLock request, ScopeView view) {
+    public Operation acquireLock(Request.AcquireLock request, ScopeView view) {
         requireRoomToWait(request, view.session()); // the name means a lock of the scope: see Locks.of
         return request;
     }
 
     @Override
-    public Command.OfSession releaseLock(Command.ReleaseLock request, ScopeView view) {
+    public Operation releaseLock(Request.ReleaseLock request, ScopeView view) {
         return request;
     }
 
     @Override
-    public Command.OfSession awaitSignal(Command.AwaitSignal request, ScopeView view) {
+    public Operation awaitSignal(Request.AwaitSignal request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession signal(Command.Signal request, ScopeView view) {
+    public Operation signal(Request.Signal request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     /** Who knows a heap's number may use it; but no task keeps one alive, or ends it. */
     @Override
-    public Command.OfSession sync(HeapCommand.Sync request, ScopeView view) {
+    public Operation sync(HeapRequest.Sync request, ScopeView view) {
         requireRoomToWait(request, view.session());
         HeapStep step = request.step();
         if (step.then() instanceof HeapStep.End) {
             throw ScopeGate.notDone(request);
         }
-        return new HeapCommand.Sync(
-                request.origin(),
+        return new HeapRequest.Sync(
+                request.sequence(),
                 new HeapStep(
                         step.heap(),
                         0,
@@ -197,27 +190,27 @@ final class ScopedRequests
     }
 
     @Override
-    public Command.OfSession readHeap(HeapCommand.ReadHeap request, ScopeView view) {
+    public Operation readHeap(HeapRequest.ReadHeap request, ScopeView view) {
         return request;
     }
 
     @Override
-    public Command.OfSession findHeap(HeapCommand.FindHeap request, ScopeView view) {
+    public Operation findHeap(HeapRequest.FindHeap request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession openScope(Command.OpenScope request, ScopeView view) {
+    public Operation openScope(Request.OpenScope request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
     @Override
-    public Command.OfSession withdraw(Command.Withdraw request, ScopeView view) {
+    public Operation withdraw(Request.Withdraw request, ScopeView view) {
         return request;
     }
 
     @Override
-    public Command.OfSession guarded(Command.Guarded request, ScopeView view) {
+    public Operation guarded(Request.Guarded request, ScopeView view) {
         throw ScopeGate.notDone(request);
     }
 
@@ -230,7 +223,7 @@ final class ScopedRequests
         return false;
     }
 
-    private static void requireRoomToWait(Command.Waiting request, Session session) {
+    private static void requireRoomToWait(Operation.Waiting request, Session session) {
         if (request.timeoutMillis() > 0
                 && session.waits().size() + session.lockWaits().size() >= ScopeGate.MOST_WAITS) {
             throw new OutOfScope(Refusal.LIMIT, "too many blocked requests of one session");

@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.Contents;
 import org.gridspace.server.engine.entries.FieldHash;
@@ -24,6 +24,7 @@ import org.gridspace.server.engine.session.Sessions;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.Transactions;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Request;
 
 /** Opens scoped sessions, and keeps the books about what those of one scope may use up for good. */
 public final class Scopes {
@@ -92,7 +93,7 @@ public final class Scopes {
     }
 
     /** Opens a scoped session. */
-    public Outcome open(Command.OpenScope request, Session parent, long nowMillis) {
+    public Outcome open(Request.OpenScope request, Session parent, long nowMillis) {
         if (request.leaseMillis() <= 0 || request.longestLeaseMillis() <= 0) {
             return badLease();
         }
@@ -100,7 +101,8 @@ public final class Scopes {
         if (hold == null || hold.session() != parent || hold.course() != null) {
             return unknownTransaction(request.transaction());
         }
-        if (sessions.get(request.id()) != null) {
+        var id = new SessionId(request.idHigh(), request.idLow());
+        if (sessions.get(id) != null) {
             return refused(Refusal.BAD_REQUEST, "another session has this name");
         }
         byte[] value;
@@ -112,7 +114,7 @@ public final class Scopes {
         if (parent.scopes() >= MOST_OF_A_SESSION) {
             return refused(Refusal.LIMIT, "too many scoped sessions of this session");
         }
-        Session session = sessions.open(request.id(), request.leaseMillis(), nowMillis);
+        Session session = sessions.open(id, request.leaseMillis(), nowMillis);
         if (session == null) {
             return refused(Refusal.LIMIT, "too many sessions");
         }

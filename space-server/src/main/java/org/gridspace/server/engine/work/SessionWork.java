@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Families;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.entries.Contents;
@@ -22,6 +21,8 @@ import org.gridspace.server.engine.session.Turn;
 import org.gridspace.server.engine.session.Wait;
 import org.gridspace.server.engine.session.Waits;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Families;
+import org.gridspace.wire.Request;
 
 /** What is done about sessions as a whole and what they have open, and about types. */
 public final class SessionWork implements PlainCommand.Visitor<Outcome>, Families.Sessions<Session, Outcome> {
@@ -124,17 +125,17 @@ public final class SessionWork implements PlainCommand.Visitor<Outcome>, Familie
     }
 
     @Override
-    public Outcome openScope(Command.OpenScope request, Session session) {
+    public Outcome openScope(Request.OpenScope request, Session session) {
         return scopes.open(request, session, turn.nowMillis());
     }
 
     @Override
-    public Outcome withdraw(Command.Withdraw request, Session session) {
-        Wait wait = session.waits().get(request.sequence());
+    public Outcome withdraw(Request.Withdraw request, Session session) {
+        Wait wait = session.waits().get(request.matchSequence());
         if (wait != null) {
             matching.endInVain(wait, new Outcome.Withdrawn());
         }
-        LockWait lockWait = session.lockWaits().get(request.sequence());
+        LockWait lockWait = session.lockWaits().get(request.matchSequence());
         if (lockWait != null) {
             locks.withdraw(lockWait);
         }

@@ -3,8 +3,6 @@ package org.gridspace.server.engine.work;
 import static org.gridspace.server.engine.entries.Checks.refused;
 import static org.gridspace.server.engine.entries.Checks.unknownTransaction;
 
-import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Families;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.entries.Checks;
@@ -14,6 +12,8 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.Transactions;
 import org.gridspace.server.engine.session.Turn;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.Families;
+import org.gridspace.wire.Request;
 
 /** What is done about transactions as a whole: to whom which command goes. */
 public final class TransactionWork implements Families.Transactions<Session, Outcome> {
@@ -36,27 +36,27 @@ public final class TransactionWork implements Families.Transactions<Session, Out
     }
 
     @Override
-    public Outcome settle(Command.Settle request, Session session) {
+    public Outcome settle(Request.Settle request, Session session) {
         return coordination.settle(request, session);
     }
 
     @Override
-    public Outcome enlist(Command.Enlist request, Session session) {
+    public Outcome enlist(Request.Enlist request, Session session) {
         return enlistments.enlist(request, session);
     }
 
     @Override
-    public Outcome join(Command.Join request, Session session) {
+    public Outcome join(Request.Join request, Session session) {
         return coordination.join(request, session);
     }
 
     @Override
-    public Outcome getState(Command.GetState request, Session session) {
+    public Outcome getState(Request.GetState request, Session session) {
         return coordination.state(request.transaction());
     }
 
     @Override
-    public Outcome commit(Command.Commit request, Session session) {
+    public Outcome commit(Request.Commit request, Session session) {
         Outcome.Refused refusal = checks.refusalOfAll(request.lastWrites());
         if (refusal != null) {
             return refusal;
@@ -71,7 +71,7 @@ public final class TransactionWork implements Families.Transactions<Session, Out
     }
 
     @Override
-    public Outcome abort(Command.Abort request, Session session) {
+    public Outcome abort(Request.Abort request, Session session) {
         return abort(request.transaction(), session);
     }
 
@@ -115,7 +115,7 @@ public final class TransactionWork implements Families.Transactions<Session, Out
     }
 
     @Override
-    public Outcome begin(Command.Begin request, Session session) {
+    public Outcome begin(Request.Begin request, Session session) {
         if (request.leaseMillis() <= 0) {
             return refused(Refusal.BAD_REQUEST, "a lease is longer than nothing");
         }

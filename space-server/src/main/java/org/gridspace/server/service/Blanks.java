@@ -1,0 +1,79 @@
+package org.gridspace.server.service;
+
+import java.util.List;
+import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
+
+/**
+ * What a client leaves to the space: the length of a lease, and its own address. That is filled in before the log has a request, so that a replica of another release
+ * can't choose otherwise. Static functions.
+ */
+final class Blanks {
+    private static final long MAX_SESSION_LEASE_MILLIS = 10 * 60 * 1000L;
+    private static final long LEASE = SpaceService.DEFAULT_LEASE_MILLIS;
+
+    private Blanks() {}
+
+    /** The request itself, unless it has blanks. */
+    static Operation filled(Operation request, String peer) {
+        if (request instanceof Request.Write write && isBlank(write.entry())) {
+            return new Request.Write(write.sequence(), write.transaction(), filled(write.entry()));
+        } else if (request instanceof Request.WriteBatch write && hasBlank(write.entries())) {
+            return new Request.WriteBatch(write.sequence(), write.transaction(), filled(write.entries()));
+        } else if (request instanceof Request.Commit commit && hasBlank(commit.lastWrites())) {
+            return new Request.Commit(commit.sequence(), commit.transaction(), filled(commit.lastWrites()));
+        } else if (request instanceof Request.RenewLease renew && renew.leaseMillis() == 0) {
+            return new Request.RenewLease(renew.sequence(), renew.kind(), renew.id(), LEASE);
+        } else if (request instanceof Request.Begin begin && begin.leaseMillis() == 0) {
+            return new Request.Begin(begin.sequence(), begin.transaction(), LEASE);
+        } else if (request instanceof Request.OpenContents open && open.leaseMillis() == 0) {
+            return new Request.OpenContents(
+                    open.sequence(), open.transaction(), open.templates(), LEASE, open.maxEntries(), open.count());
+        } else if (request instanceof Request.Register register && register.leaseMillis() == 0) {
+            return new Request.Register(
+                    register.sequence(), register.transaction(), register.kind(), register.templates(), LEASE);
+        } else if (request instanceof Request.OpenScope open) {
+            return new Request.OpenScope(
+                    open.sequence(),
+                    open.idHigh(),
+                    open.idLow(),
+                    sessionLease(open.leaseMillis()),
+                    open.transaction(),
+                    open.field(),
+                    open.longestLeaseMillis());
+        } else if (request instanceof Request.DeliverDirectly deliver) {
+            return new Request.DeliverDirectly(
+                    deliver.sequence(), deliver.registration(), peer, deliver.listener(), deliver.handback());
+        } else if (request instanceof Request.Guarded guarded && guarded.request() instanceof Operation within) {
+            return new Request.Guarded(guarded.guards(), filled(within, peer));
+        }
+        return request;
+    }
+
+    /** The lease that a session gets for the one that is wanted. */
+    static long sessionLease(long leaseMillis) {
+        return Math.max(1, Math.min(MAX_SESSION_LEASE_MILLIS, leaseMillis));
+    }
+
+    private static boolean isBlank(NewEntry entry) {
+        return entry.leaseMillis() == 0;
+    }
+
+    private static boolean hasBlank(List<NewEntry> entries) {
+        for (NewEntry entry : entries) {
+            if (isBlank(entry)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static NewEntry filled(NewEntry entry) {
+        return isBlank(entry) ? new NewEntry(entry.typeId(), entry.fields(), LEASE) : entry;
+    }
+
+    private static List<NewEntry> filled(List<NewEntry> entries) {
+        return entries.stream().map(Blanks::filled).toList();
+    }
+}
