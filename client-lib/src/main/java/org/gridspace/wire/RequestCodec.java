@@ -37,8 +37,13 @@ public final class RequestCodec {
      */
     public static void write(Request request, WireWriter out) {
         int start = out.beginFrame();
-        request.accept(new RequestBody(out));
+        writeMessage(request, out);
         out.endFrame(start);
+    }
+
+    /** Appends a request without a frame. */
+    public static void writeMessage(Request request, WireWriter out) {
+        request.accept(new RequestBody(out));
     }
 
     /** Appends requests as one batch frame: at least one, at most {@link WireLimits#BATCH_MESSAGES}. */
@@ -48,7 +53,7 @@ public final class RequestCodec {
         out.number(requests.size());
         for (Request request : requests) {
             var message = new WireWriter(64);
-            request.accept(new RequestBody(message));
+            writeMessage(request, message);
             out.bytes(message.toByteArray());
         }
         out.endFrame(start);
@@ -67,7 +72,7 @@ public final class RequestCodec {
         var requests = new ArrayList<Request>(count);
         for (int i = 0; i < count; i++) {
             WireReader message = frame.slice(frame.number(WireLimits.FRAME_BYTES, "length of a message"));
-            requests.add(readMessage(message.u8(), message));
+            requests.add(readMessage(message));
         }
         frame.finish();
         return requests;
@@ -76,6 +81,11 @@ public final class RequestCodec {
     /** The number of the request that a frame begins with; 0 if it is a batch, or has none. */
     public static long sequence(WireReader frame) throws WireFormatException {
         return frame.u8() == Opcode.REQUEST_BATCH ? 0 : frame.number();
+    }
+
+    /** Reads the one request that all of these bytes are. Logs keep such bytes: what is read once is read for good. */
+    public static Request readMessage(WireReader message) throws WireFormatException {
+        return readMessage(message.u8(), message);
     }
 
     private static Request readMessage(int opcode, WireReader in) throws WireFormatException {
@@ -153,25 +163,14 @@ public final class RequestCodec {
         for (int i = 0; i < count; i++) {
             guards.add(new Request.Guard(readLockName(in), in.number()));
         }
-        WireReader message = in.slice(in.number(WireLimits.FRAME_BYTES, "length of a guarded request"));
-        int opcode = message.u8();
-        switch (opcode) {
-            case Opcode.WRITE,
-                    Opcode.MATCH,
-                    Opcode.RENEW_LEASE,
-                    Opcode.CANCEL_LEASE,
-                    Opcode.WRITE_BATCH,
-                    Opcode.TAKE_BATCH,
-                    Opcode.COMMIT,
-                    Opcode.SETTLE -> {
-                Request request = readMessage(opcode, message);
-                if (request.sequence() != sequence) {
-                    throw new WireFormatException("a guarded request under another number");
-                }
-                return new Request.Guarded(guards, request);
-            }
-            default -> throw new WireFormatException("a request that can't be guarded: " + opcode);
+        // Not bounded by a frame: in a log it has the leases that the client left to the space.
+        WireReader message = in.slice(in.number(Integer.MAX_VALUE, "length of a guarded request"));
+        if (message.peek() == Opcode.GUARDED || !(readMessage(message) instanceof Operation.Guardable request)) {
+            throw new WireFormatException("a request that can't be guarded");
+        } else if (request.sequence() != sequence) {
+            throw new WireFormatException("a guarded request under another number");
         }
+        return new Request.Guarded(guards, request);
     }
 
     private static Request.OpenScope readScope(long sequence, WireReader in) throws WireFormatException {

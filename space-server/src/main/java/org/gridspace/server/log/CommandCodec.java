@@ -10,8 +10,9 @@ import org.gridspace.server.engine.command.Command;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands as the bytes that a log keeps: the version, the kind of command, and what is in it, each kind in a {@link CommandForm}
- * of its own. Canonical: the same command always has the same bytes, and they give it back. Bytes that are in somebody's log
+ * Commands as the bytes that a log keeps: the version, the kind of command, and what is in it: a session's request as its
+ * message ({@link MessageForm}); all else, and requests at the levels before that, in a {@link CommandForm} for each kind.
+ * Canonical: the same command always has the same bytes, and they give it back. Bytes that are in somebody's log
  * are never given another meaning: a kind whose content changes gets a new number, and a number that isn't known is refused, not
  * skipped. {@code docs/storage-format.md} describes them. Static functions; safe from any thread.
  */
@@ -45,13 +46,8 @@ public final class CommandCodec {
         BY_KIND[form.kind()] = form;
     }
 
-    /**
-     * Writes a command; the bytes say themselves where they end.
-     *
-     * @throws IllegalArgumentException if something in it is larger than anything that a client can send; what has been written
-     *     so far stays in the sink then
-     */
-    public static void encode(Command command, ByteSink sink) {
+    /** Writes a command in the form of its kind. */
+    static void encode(Command command, ByteSink sink) {
         CommandForm form = BY_TYPE.get(CommandForm.typeOf(command));
         if (form == null) {
             throw new IllegalStateException("no form for " + CommandForm.typeOf(command));
@@ -61,20 +57,18 @@ public final class CommandCodec {
         form.writer().accept(command, sink);
     }
 
-    /** A command as bytes; see {@link #encode(Command, ByteSink)}. */
-    public static byte[] encode(Command command) {
+    /**
+     * A command as bytes that all replicas of a space of that level read.
+     *
+     * @throws IllegalArgumentException if something in it is larger than anything that a client can send
+     */
+    public static byte[] encode(Command command, int level) {
+        if (command instanceof Command.OfSession asked && MessageForm.isFor(asked.request(), level)) {
+            return MessageForm.write(asked);
+        }
         var sink = new ByteSink(256);
         encode(command, sink);
         return sink.toByteArray();
-    }
-
-    /**
-     * Reads the command that begins here, and leaves what comes after it.
-     *
-     * @throws MalformedBytesException if there is none; nothing large is allocated meanwhile
-     */
-    public static Command decode(ByteSource source) throws MalformedBytesException {
-        return decode(source, false);
     }
 
     /** Reads a command that is part of another one, which may have no such parts itself. */
@@ -88,6 +82,9 @@ public final class CommandCodec {
             throw source.wrong("commands of version " + version + ", not " + VERSION);
         }
         int kind = source.u8();
+        if (kind == MessageForm.KIND && !within) {
+            return MessageForm.read(source);
+        }
         CommandForm form = BY_KIND[kind];
         if (form == null || within && kind == LockForms.GUARDED) {
             throw source.wrong("no command has the number " + kind);
@@ -102,7 +99,7 @@ public final class CommandCodec {
      */
     public static Command decode(byte[] bytes) throws MalformedBytesException {
         var source = new ByteSource(bytes);
-        Command command = decode(source);
+        Command command = decode(source, false);
         source.finish();
         return command;
     }

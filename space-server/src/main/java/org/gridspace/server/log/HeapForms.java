@@ -7,7 +7,6 @@ import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.HeapParts;
 import org.gridspace.vocabulary.heap.HeapChange;
-import org.gridspace.vocabulary.heap.HeapCustody;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapLimits;
@@ -15,7 +14,7 @@ import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.HeapRequest;
 
-/** What sessions ask about shared objects. */
+/** What sessions ask about shared objects at level 2, where steps have no holders. */
 final class HeapForms {
     private static final int MADE = 0;
     private static final int WRITTEN = 1;
@@ -25,13 +24,6 @@ final class HeapForms {
     private static final int AWAIT = 2;
     private static final int WATCH = 3;
     private static final int END = 4;
-
-    /** Stands before the wait of a step that has a holder, with that. From level 3 on, as the waits below. */
-    private static final int HOLDER = 8;
-
-    private static final int HAS = 5;
-    private static final int PIN = 6;
-    private static final int COLLECT = 7;
 
     private static final int MIN_CHANGE_BYTES = 10;
     private static final int MIN_SIGNAL_BYTES = 9;
@@ -89,10 +81,6 @@ final class HeapForms {
         }
         sink.number(step.releases().size());
         step.releases().forEach(monitor -> monitor(monitor, sink));
-        if (step.holder() != 0) {
-            sink.u8(HOLDER);
-            sink.number(step.holder());
-        }
         wait(step.then(), sink);
         HeapParts.wanted(step.wanted(), sink);
     }
@@ -105,11 +93,8 @@ final class HeapForms {
         List<HeapChange> changes = changes(source);
         List<HeapStep.Signal> signals = signals(source);
         List<HeapStep.Monitor> releases = releases(source);
-        int sort = source.u8();
-        long holder = sort == HOLDER ? source.number() : 0;
-        HeapStep.Wait then = holder == 0 ? wait(sort, source) : waitOfHolder(source);
-        return new HeapStep(
-                heap, leaseMillis, epoch, held, changes, signals, releases, then, HeapParts.wanted(source), holder);
+        HeapStep.Wait then = wait(source.u8(), source);
+        return new HeapStep(heap, leaseMillis, epoch, held, changes, signals, releases, then, HeapParts.wanted(source));
     }
 
     private static void change(HeapChange change, ByteSink sink) {
@@ -191,8 +176,6 @@ final class HeapForms {
             sink.number(watch.timeoutMillis());
         } else if (wait instanceof HeapStep.End) {
             sink.u8(END);
-        } else if (wait instanceof HeapCustody custody) {
-            custody(custody, sink);
         } else {
             sink.u8(NOTHING);
         }
@@ -207,46 +190,5 @@ final class HeapForms {
             case END -> new HeapStep.End();
             default -> throw source.wrong("no wait has the number " + sort);
         };
-    }
-
-    private static void custody(HeapCustody custody, ByteSink sink) {
-        if (custody instanceof HeapCustody.Has has) {
-            sink.u8(HAS);
-            sink.number(has.round());
-            nodes(has.nodes(), sink);
-            sink.flag(has.isLast());
-        } else if (custody instanceof HeapCustody.Pin pin) {
-            sink.u8(PIN);
-            sink.constant(pin.how());
-            nodes(pin.nodes(), sink);
-        } else if (custody instanceof HeapCustody.Collect collect) {
-            sink.u8(COLLECT);
-            sink.number(collect.after());
-        }
-    }
-
-    private static HeapStep.Wait waitOfHolder(ByteSource source) throws MalformedBytesException {
-        int sort = source.u8();
-        return switch (sort) {
-            case HAS -> new HeapCustody.Has(source.number(), nodes(source), source.flag());
-            case PIN -> new HeapCustody.Pin(source.constant(HeapCustody.Pinning.values()), nodes(source));
-            case COLLECT -> new HeapCustody.Collect(source.number());
-
-            default -> wait(sort, source);
-        };
-    }
-
-    private static void nodes(List<Long> nodes, ByteSink sink) {
-        sink.number(nodes.size());
-        nodes.forEach(sink::u64);
-    }
-
-    private static List<Long> nodes(ByteSource source) throws MalformedBytesException {
-        int count = source.count(Long.BYTES, "nodes");
-        var nodes = new ArrayList<Long>(count);
-        for (int i = 0; i < count; i++) {
-            nodes.add(source.u64());
-        }
-        return nodes;
     }
 }

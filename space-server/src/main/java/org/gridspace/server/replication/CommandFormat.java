@@ -9,8 +9,8 @@ public interface CommandFormat {
     /** The product's. */
     CommandFormat STANDARD = new CommandFormat() {
         @Override
-        public byte[] encode(Command command) {
-            return CommandCodec.encode(command);
+        public byte[] encode(Command command, int level) {
+            return CommandCodec.encode(command, level);
         }
 
         @Override
@@ -19,8 +19,8 @@ public interface CommandFormat {
         }
     };
 
-    /** A command's bytes, the same ones each time. */
-    byte[] encode(Command command);
+    /** A command's bytes in a space of that level, the same ones each time. */
+    byte[] encode(Command command, int level);
 
     /**
      * The command of these bytes.

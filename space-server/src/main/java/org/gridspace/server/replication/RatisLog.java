@@ -133,7 +133,7 @@ public final class RatisLog implements CommandLog {
         if (!leads) {
             return;
         }
-        gathering.add(command, nowMillis, format.encode(command), receiver);
+        gathering.add(command, nowMillis, format.encode(command, level), receiver);
         if (gathering.size() >= BATCH_BYTES) {
             sealed.add(gathering);
             gathering = LogBatch.gathering(reign);

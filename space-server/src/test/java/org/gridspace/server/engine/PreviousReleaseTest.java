@@ -67,7 +67,7 @@ class PreviousReleaseTest {
         }
 
         void apply(Command command, long moment) {
-            List<String> said = previous.apply(CommandCodec.encode(command), moment);
+            List<String> said = previous.apply(CommandCodec.encode(command, present.level()), moment);
             assertThat(Witness.apply(present, command, moment))
                     .as("%s, command %d: %s", name, commands, command)
                     .isEqualTo(said);

@@ -11,10 +11,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.server.bytes.ByteSink;
-import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.Level;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.Request;
@@ -39,10 +38,20 @@ class CommandCodecTest {
         var lines = new StringBuilder();
         for (Command command : CommandSamples.all()) {
             String name = CommandForm.typeOf(command).getSimpleName();
-            String hex = HexFormat.of().formatHex(CommandCodec.encode(command));
+            String hex = HexFormat.of().formatHex(encode(command));
             lines.append(name).append(": ").append(hex).append('\n');
         }
         assertThat(lines.toString()).isEqualTo(golden());
+    }
+
+    private static byte[] encode(Command command) {
+        return CommandCodec.encode(command, Level.FIRST);
+    }
+
+    private static void assertCanonical(byte[] bytes) throws MalformedBytesException {
+        Command read = CommandCodec.decode(bytes);
+        assertThat(CommandCodec.encode(read, bytes[1] == MessageForm.KIND ? Level.NEWEST : Level.FIRST))
+                .isEqualTo(bytes);
     }
 
     private static String golden() throws Exception {
@@ -66,30 +75,18 @@ class CommandCodecTest {
     }
 
     private static void assertReadBack(Command command, String which) throws MalformedBytesException {
-        byte[] bytes = CommandCodec.encode(command);
+        byte[] bytes = encode(command);
         Command read = CommandCodec.decode(bytes);
         assertThat(RandomCommands.same(read, command))
                 .as("%s: %s", which, command)
                 .isTrue();
-        assertThat(CommandCodec.encode(read)).as(which).isEqualTo(bytes);
-    }
-
-    @Test
-    void commandsInARow_endWhereTheNextBegins() throws Exception {
-        var sink = new ByteSink(16);
-        CommandSamples.all().forEach(command -> CommandCodec.encode(command, sink));
-        var source = new ByteSource(sink.toByteArray());
-        for (Command command : CommandSamples.all()) {
-            assertThat(RandomCommands.same(CommandCodec.decode(source), command))
-                    .isTrue();
-        }
-        source.finish();
+        assertThat(encode(read)).as(which).isEqualTo(bytes);
     }
 
     @Test
     void cutCommand_isMalformedAtItsEnd() {
         for (Command command : CommandSamples.all()) {
-            byte[] bytes = CommandCodec.encode(command);
+            byte[] bytes = encode(command);
             for (int length = 0; length < bytes.length; length++) {
                 byte[] cut = Arrays.copyOf(bytes, length);
                 assertThatThrownBy(() -> CommandCodec.decode(cut))
@@ -102,7 +99,7 @@ class CommandCodecTest {
 
     @Test
     void longerCommand_isMalformed() {
-        byte[] bytes = CommandCodec.encode(new ServiceCommand.Tick());
+        byte[] bytes = encode(new ServiceCommand.Tick());
         assertThatThrownBy(() -> CommandCodec.decode(Arrays.copyOf(bytes, bytes.length + 1)))
                 .isInstanceOf(MalformedBytesException.class)
                 .hasMessage("1 bytes too many (at byte 2)");
@@ -115,12 +112,12 @@ class CommandCodecTest {
         List<Command> samples = CommandSamples.all();
         int refused = 0;
         for (int i = 0; i < ROUNDS * 5; i++) {
-            byte[] bytes = CommandCodec.encode(samples.get(random.nextInt(samples.size())));
+            byte[] bytes = encode(samples.get(random.nextInt(samples.size())));
             for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
             }
             try {
-                assertThat(CommandCodec.encode(CommandCodec.decode(bytes))).isEqualTo(bytes);
+                assertCanonical(bytes);
             } catch (MalformedBytesException e) {
                 assertThat(e).hasMessageContaining("at byte");
                 refused++;
@@ -139,7 +136,7 @@ class CommandCodecTest {
                 noise[0] = CommandCodec.VERSION;
             }
             try {
-                assertThat(CommandCodec.encode(CommandCodec.decode(noise))).isEqualTo(noise);
+                assertCanonical(noise);
             } catch (MalformedBytesException e) {
                 assertThat(e.offset()).isBetween(0L, 60L);
             }
@@ -165,7 +162,7 @@ class CommandCodecTest {
 
     @Test
     void anotherVersion_isRefusedByName() {
-        byte[] bytes = CommandCodec.encode(new ServiceCommand.Tick());
+        byte[] bytes = encode(new ServiceCommand.Tick());
         bytes[0] = 2;
         assertThatThrownBy(() -> CommandCodec.decode(bytes)).hasMessage("commands of version 2, not 1 (at byte 1)");
     }
@@ -173,8 +170,7 @@ class CommandCodecTest {
     @Test
     void largerEntryThanAny_isNotWritten() {
         var entry = new NewEntry(1, new byte[PackedFields.MAX_BYTES + 1], 1);
-        assertThatThrownBy(
-                        () -> CommandCodec.encode(new Command.Origin(1, 1).asks(n -> new Request.Write(n, 0, entry))))
+        assertThatThrownBy(() -> encode(new Command.Origin(1, 1).asks(n -> new Request.Write(n, 0, entry))))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

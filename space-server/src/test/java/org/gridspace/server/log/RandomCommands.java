@@ -104,8 +104,7 @@ final class RandomCommands {
             }
             return list;
         } else if (type == HeapStep.class) {
-            var step = (HeapStep) record(type);
-            return step.of(random.nextBoolean() ? step.holder() : 0);
+            return ((HeapStep) record(type)).of(0);
         } else if (type.isSealed()) {
             var sorts = new ArrayList<Class<?>>();
             collect(type, sorts);

@@ -9,7 +9,7 @@ import org.gridspace.wire.Request;
 /** The two commands of these tests as bytes. */
 final class SmallFormat implements CommandFormat {
     @Override
-    public byte[] encode(Command command) {
+    public byte[] encode(Command command, int level) {
         byte[] fields =
                 Asked.in(command) instanceof Request.Write write ? write.entry().fields() : new byte[0];
         return ByteBuffer.allocate(9 + fields.length)

@@ -52,7 +52,7 @@ final class SimulatedLog implements CommandLog {
         if (closed || !leads) {
             return;
         }
-        var slot = new Slot(command, nowMillis);
+        var slot = new Slot(command, replica.level(), nowMillis);
         receivers.put(slot, receiver);
         underway.add(slot);
         nextCommitNanos = Math.max(nextCommitNanos, world.nowNanos() + world.around(COMMIT_MICROS) * 1000);

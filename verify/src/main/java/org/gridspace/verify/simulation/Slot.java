@@ -9,8 +9,8 @@ final class Slot {
     private final byte[] bytes;
     private final long stampMillis;
 
-    Slot(Command command, long stampMillis) {
-        this.bytes = CommandCodec.encode(command);
+    Slot(Command command, int level, long stampMillis) {
+        this.bytes = CommandCodec.encode(command, level);
         this.stampMillis = stampMillis;
     }
 

@@ -8,7 +8,7 @@ package org.gridspace.server.engine.command;
  *   <li>The first release, and how every space begins.
  *   <li>What a session took and hasn't confirmed is held while no client is attached to it. Registrations outlive sessions that end without having been closed.
  *       Templates can be for all versions of a class. There are heaps of shared objects.
- *   <li>Steps in heaps have holders, and the garbage of heaps is collected. Writes and takes are counted alike by all replicas.
+ *   <li>Steps in heaps have holders, and the garbage of heaps is collected. Writes and takes are counted alike by all replicas. The log keeps requests as their messages.
  * </ol>
  */
 public final class Level {
