@@ -95,8 +95,8 @@ public final class HeldLock {
      * @param timeoutMillis how long to wait for the signal at most, 1 or more
      */
     public PendingLock await(String condition, long timeoutMillis) {
-        return new LockCall(session, name)
-                .start(number -> new Request.AwaitSignal(number, name, token, condition, timeoutMillis));
+        return LockCall.ask(
+                session, name, number -> new Request.AwaitSignal(number, name, token, condition, timeoutMillis));
     }
 
     /**

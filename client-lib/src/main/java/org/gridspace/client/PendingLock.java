@@ -22,7 +22,7 @@ public final class PendingLock {
      */
     public Optional<HeldLock> await(long nanos) throws InterruptedException {
         try {
-            call.future().await(nanos);
+            call.future.await(nanos);
         } catch (InterruptedException e) {
             if (call.giveUp()) {
                 throw e;
@@ -40,7 +40,7 @@ public final class PendingLock {
 
     /** Waits for at most this long, as {@link #await}, however often the thread is interrupted; the flag is set again afterwards. */
     public Optional<HeldLock> awaitUninterruptibly(long nanos) {
-        call.future().awaitUninterruptibly(nanos);
+        call.future.awaitUninterruptibly(nanos);
         call.giveUp();
         return outcome();
     }
@@ -51,7 +51,7 @@ public final class PendingLock {
      */
     public Optional<HeldLock> awaitBack() {
         try {
-            call.future().await(Long.MAX_VALUE);
+            call.future.await(Long.MAX_VALUE);
         } catch (InterruptedException e) {
             call.withdraw();
             try {
@@ -65,7 +65,7 @@ public final class PendingLock {
 
     private Optional<HeldLock> outcome() {
         try {
-            return Outcomes.await(call.future());
+            return Outcomes.await(call.future);
         } catch (RemoteException e) {
             throw TypedFailures.of(e.getCause() == null ? e : e.getCause());
         }

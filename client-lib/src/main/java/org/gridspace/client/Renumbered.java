@@ -3,17 +3,14 @@ package org.gridspace.client;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
+import org.jspecify.annotations.Nullable;
 
 /** Requests that a {@link ScopedSession} hands on, and their answers, under other numbers. */
 final class Renumbered {
     private Renumbered() {}
 
-    /**
-     * The same request under that number.
-     *
-     * @throws IllegalArgumentException if it isn't of a kind that is handed on
-     */
-    static Request of(Request request, long number) {
+    /** The same request under that number; null if it isn't of a kind that is handed on. */
+    static @Nullable Request of(Request request, long number) {
         if (request instanceof Request.Write write) {
             return new Request.Write(number, write.transaction(), write.entry());
         } else if (request instanceof Request.Match match) {
@@ -39,7 +36,7 @@ final class Renumbered {
         return ofOthers(request, number);
     }
 
-    private static Request ofOthers(Request request, long number) {
+    private static @Nullable Request ofOthers(Request request, long number) {
         if (request instanceof Request.RenewLease renew) {
             return new Request.RenewLease(number, renew.kind(), renew.id(), renew.leaseMillis());
         } else if (request instanceof Request.CancelLease cancel) {
@@ -57,8 +54,7 @@ final class Renumbered {
         } else if (request instanceof HeapRequest.ReadHeap read) {
             return new HeapRequest.ReadHeap(number, read.reading());
         }
-        throw new IllegalArgumentException(
-                "not handed on: " + request.getClass().getSimpleName());
+        return null;
     }
 
     /**

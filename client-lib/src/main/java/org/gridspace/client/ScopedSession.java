@@ -3,6 +3,7 @@ package org.gridspace.client;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import net.jini.core.entry.Entry;
@@ -36,7 +37,7 @@ public final class ScopedSession implements AutoCloseable {
 
     private final Session session;
     private final Session opener;
-    private final Map<Long, Relay> open = new HashMap<>();
+    private final Map<Long, Forwarded> open = new HashMap<>();
 
     /** @param opener the session that has opened it, which knows the space's version before this one does */
     ScopedSession(Session session, Session opener) {
@@ -49,22 +50,7 @@ public final class ScopedSession implements AutoCloseable {
      * leases, locks, shared objects. Everything else, and whatever is added to the protocol, isn't.
      */
     public static boolean mayForward(Request request) {
-        return request instanceof Request.DefineType
-                || request instanceof Request.DescribeType
-                || request instanceof Request.Write
-                || request instanceof Request.WriteBatch
-                || request instanceof Request.Match
-                || request instanceof Request.TakeBatch
-                || request instanceof Request.Withdraw
-                || request instanceof Request.Begin
-                || request instanceof Request.Commit
-                || request instanceof Request.Abort
-                || request instanceof Request.RenewLease
-                || request instanceof Request.CancelLease
-                || request instanceof Request.AcquireLock
-                || request instanceof Request.ReleaseLock
-                || request instanceof HeapRequest.Sync
-                || request instanceof HeapRequest.ReadHeap;
+        return request instanceof Request.Withdraw || Renumbered.of(request, 1) != null;
     }
 
     /**
@@ -136,38 +122,39 @@ public final class ScopedSession implements AutoCloseable {
             answer.accept(new Reply.Refused(number, Refusal.LIMIT, "larger than a frame"));
             return;
         }
-        var relay = new Relay(number, answer);
-        Reply.Refused refusal = enter(relay);
+        var forwarded = new Forwarded(number, answer);
+        Reply.Refused refusal = enter(forwarded);
         if (refusal != null) {
             answer.accept(refusal);
             return;
         }
         try {
-            relay.sent(session.submit(sequence -> Renumbered.of(request, sequence), bytes, relay));
+            forwarded.sent(session.submit(
+                    sequence -> Objects.requireNonNull(Renumbered.of(request, sequence)), bytes, forwarded));
         } catch (IllegalArgumentException e) { // longer than a frame after all
-            relay.end(new Reply.Refused(number, Refusal.LIMIT, String.valueOf(e.getMessage())));
+            forwarded.end(new Reply.Refused(number, Refusal.LIMIT, String.valueOf(e.getMessage())));
         }
     }
 
-    private Reply.@Nullable Refused enter(Relay relay) {
+    private Reply.@Nullable Refused enter(Forwarded forwarded) {
         synchronized (open) {
             if (open.size() >= MOST_OPEN) {
-                return new Reply.Refused(relay.number, Refusal.LIMIT, "too many requests have no answer yet");
+                return new Reply.Refused(forwarded.number, Refusal.LIMIT, "too many requests have no answer yet");
             }
-            return open.putIfAbsent(relay.number, relay) == null
+            return open.putIfAbsent(forwarded.number, forwarded) == null
                     ? null
                     : new Reply.Refused(
-                            relay.number, Refusal.BAD_REQUEST, "another request has this number and no answer");
+                            forwarded.number, Refusal.BAD_REQUEST, "another request has this number and no answer");
         }
     }
 
     private void withdraw(long number) {
-        Relay relay;
+        Forwarded forwarded;
         synchronized (open) {
-            relay = open.get(number);
+            forwarded = open.get(number);
         }
-        if (relay != null) {
-            relay.withdraw();
+        if (forwarded != null) {
+            forwarded.withdraw();
         }
     }
 
@@ -189,13 +176,13 @@ public final class ScopedSession implements AutoCloseable {
     }
 
     /** One request on its way. Thread-safe. */
-    private final class Relay implements ReplySink {
+    private final class Forwarded implements ReplySink {
         private final long number;
         private final Consumer<Reply> answer;
         private long sequence;
         private boolean withdrawn;
 
-        Relay(long number, Consumer<Reply> answer) {
+        Forwarded(long number, Consumer<Reply> answer) {
             this.number = number;
             this.answer = answer;
         }

@@ -46,8 +46,8 @@ public final class SpaceLocks {
         } catch (RemoteException e) {
             throw TypedFailures.of(e);
         }
-        return new LockCall(session, lock)
-                .start(number -> new Request.AcquireLock(number, lock, Durations.timeout(timeoutMillis)));
+        return LockCall.ask(
+                session, lock, number -> new Request.AcquireLock(number, lock, Durations.timeout(timeoutMillis)));
     }
 
     /** What the calling thread holds, or has held and not yet unlocked since it was lost; null if neither. */
