@@ -229,17 +229,16 @@ final class ConnectedGrid implements HostedGrid {
             lookForWorkers(network);
         }
         var master = new JobMaster(session, job, options);
-        var self = new SpaceExecutor[1];
-        self[0] = new SpaceExecutor(master, job, session.callbacks(), () -> open.remove(self[0]));
-        open.add(self[0]);
+        var executor = new SpaceExecutor(master, job, session.callbacks(), open::remove);
+        open.add(executor);
         GridException why = broken;
         if (why != null) {
             master.breakOff(why);
         }
         if (closed) {
-            self[0].shutdown();
+            executor.shutdown();
         }
-        return self[0];
+        return executor;
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.gridspace.failure.GridException;
@@ -28,11 +29,11 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     private final transient JobMaster master;
     private final String name;
     private final transient Executor callbacks;
-    private final transient Runnable onClose;
+    private final transient Consumer<SpaceExecutor> onClose;
     /** What the JDK asked for and executes next in the same thread, perhaps wrapped: see {@link ForeignCommand}. */
     private final transient ThreadLocal<@Nullable TaskFuture<?>> announced = new ThreadLocal<>();
 
-    SpaceExecutor(JobMaster master, String name, Executor callbacks, Runnable onClose) {
+    SpaceExecutor(JobMaster master, String name, Executor callbacks, Consumer<SpaceExecutor> onClose) {
         this.master = master;
         this.name = name;
         this.callbacks = callbacks;
@@ -249,7 +250,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
                 }
             }
         } finally {
-            onClose.run();
+            onClose.accept(this);
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

@@ -24,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.GridNetwork;
@@ -81,7 +82,7 @@ public final class ConsoleServer implements AutoCloseable {
         workers.setRemoveOnCancelPolicy(true);
         var sights = new Sights(spaces, workers);
         var browsers = new DefaultChannelGroup(group.next());
-        var gate = new Gate[1];
+        var gate = new CompletableFuture<Gate>(); // nobody is accepted before the port is known
         var api = new Api(sights);
         var pages = new Pages();
         var bound = new ServerBootstrap()
@@ -100,7 +101,7 @@ public final class ConsoleServer implements AutoCloseable {
                                         .setMaxHeaderSize(MOST_HEADERS)))
                                 .addLast(new Requests())
                                 .addLast(new FlowControlHandler())
-                                .addLast(new ConsoleHandler(gate[0], api, pages, sights, workers));
+                                .addLast(new ConsoleHandler(gate.join(), api, pages, sights, workers));
                     }
                 })
                 .option(ChannelOption.AUTO_READ, false)
@@ -117,10 +118,10 @@ public final class ConsoleServer implements AutoCloseable {
         Channel listening = bound.channel();
         int its = ((InetSocketAddress) listening.localAddress()).getPort();
         String shown = GridNetwork.advertised(host);
-        gate[0] = new Gate(names(shown, its), its);
+        gate.complete(new Gate(names(shown, its), its));
         group.next().execute(() -> listening.config().setAutoRead(true));
         URI uri = URI.create("http://" + new TrackerAddress(shown, its));
-        return new ConsoleServer(group, listening, browsers, workers, sights, gate[0], uri);
+        return new ConsoleServer(group, listening, browsers, workers, sights, gate.join(), uri);
     }
 
     private static Set<String> names(String host, int port) {

@@ -173,7 +173,7 @@ final class ReplicaHost implements AutoCloseable {
                     kept.removeGuest(guest.getKey());
                     continue;
                 }
-                guests.put(guest.getKey(), start(own, guest.getKey(), guest.getValue(), raft::reopen, new RatisLog[1]));
+                guests.put(guest.getKey(), start(own, guest.getKey(), guest.getValue(), raft::reopen));
             } catch (IOException e) {
                 LOG.log(
                         Level.ERROR,
@@ -259,10 +259,13 @@ final class ReplicaHost implements AutoCloseable {
         if (name.isEmpty()) {
             throw new IOException("no tracker knows the space " + space);
         }
-        var log = new RatisLog[1];
+        var log = new CompletableFuture<RatisLog>();
         kept.addGuest(space, name.get());
         try {
-            HostedSpace guest = start(own, space, name.get(), raft::join, log);
+            HostedSpace guest = start(own, space, name.get(), seat -> {
+                log.complete(raft.join(seat));
+                return log.join();
+            });
             HostedSpace earlier = guests.put(space, guest);
             if (earlier != null) {
                 earlier.close();
@@ -272,7 +275,7 @@ final class ReplicaHost implements AutoCloseable {
             throw e;
         }
         LOG.log(Level.INFO, "keeps a replica of space " + name.get() + " (" + space + ")");
-        return log[0];
+        return log.join();
     }
 
     private Optional<String> nameOf(UUID space) {
@@ -283,12 +286,8 @@ final class ReplicaHost implements AutoCloseable {
                 .findFirst();
     }
 
-    private HostedSpace start(SpaceServer own, UUID id, String name, Sitting sitting, RatisLog[] taken)
-            throws IOException {
-        CommandLog.Maker maker = (replica, thread, port) -> {
-            taken[0] = sitting.sit(seat(id, thread, replica));
-            return taken[0];
-        };
+    private HostedSpace start(SpaceServer own, UUID id, String name, Sitting sitting) throws IOException {
+        CommandLog.Maker maker = (replica, thread, port) -> sitting.sit(seat(id, thread, replica));
         var config = new SpaceServerConfig(
                 name, network.host(), own.address().port(), id, Limits.standard(), false, null, participants(id));
         HostedSpace guest = HostedSpace.start(

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -190,22 +191,23 @@ public final class SpaceHost implements AutoCloseable {
             attributes.put("http", http.toString());
         }
         KeptPlace participants = replicas == null ? KeptPlace.nowhere() : replicas.participants(own.id());
-        var started = new SpaceHost[1];
+        var started = new CompletableFuture<SpaceHost>();
         HostedSpace space = HostedSpace.start(
                 config.network(),
                 config.name(),
                 attributes,
                 replicas == null ? Marks.none() : replicas.marks(own.id()),
-                () -> destroy(started[0], replicas),
+                () -> destroy(started.join(), replicas),
                 presence -> serve(config, own, participants, log, presence));
         closings.push(space::close);
         LOG.log(Level.INFO, "Space " + config.name() + " (" + own.id() + ") at " + space.address());
-        started[0] = new SpaceHost(space, http, replicas, closings);
+        var host = new SpaceHost(space, http, replicas, closings);
         if (replicas != null) {
             closings.push(replicas::close); // while the space's thread still runs
             closings.push(space::leave);
         }
-        return started[0];
+        started.complete(host);
+        return host;
     }
 
     /** Ends the host, and removes what is kept of its space, here and elsewhere. */

@@ -346,12 +346,8 @@ public final class RaftHost implements AutoCloseable, HostServices {
     private RatisLog seated(Seat seat, boolean opens, @Nullable StorageCheck found, @Nullable Doubt doubt) {
         var here = new HostPeer(id(), address(), seat.clients());
         self = here;
-        var group = new HostedGroup[1];
-        var log = new RatisLog(seat, this, made -> {
-            group[0] = new HostedGroup(this, made, here, opens, found, doubt);
-            return group[0];
-        });
-        if (groups.putIfAbsent(seat.space(), group[0]) != null) {
+        var log = new RatisLog(seat, this, made -> new HostedGroup(this, made, here, opens, found, doubt));
+        if (groups.putIfAbsent(seat.space(), (HostedGroup) log.group()) != null) {
             throw new IllegalStateException("space " + seat.space() + " is open already");
         }
         forgotten.remove(seat.space()); // it's kept again

@@ -166,13 +166,10 @@ public final class Contents {
 
     /** Forgets the locks of entries that aren't there; false if somebody has written one of those. */
     public boolean dropStrayLocks() {
-        boolean[] stray = new boolean[1];
-        locks.long2ObjectEntrySet().removeIf(each -> {
-            boolean gone = !table.contains(each.getLongKey());
-            stray[0] |= gone && each.getValue().writer() != null;
-            return gone;
-        });
-        return !stray[0];
+        boolean isWritten = locks.long2ObjectEntrySet().stream()
+                .anyMatch(each -> each.getValue().writer() != null && !table.contains(each.getLongKey()));
+        locks.long2ObjectEntrySet().removeIf(each -> !table.contains(each.getLongKey()));
+        return !isWritten;
     }
 
     boolean matches(Pattern pattern, long id) {
