@@ -5,6 +5,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.library.Architectures;
+import java.util.List;
+import java.util.stream.Stream;
 import org.gridspace.testkit.ArchitectureRules;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +75,22 @@ class ArchitectureTest extends ArchitectureRules {
                 .whereLayer("engine")
                 .mayNotBeAccessedByAnyLayer()
                 .check(classesInQuestion());
+    }
+
+    @Test
+    void replicationRooms_importOnlyThoseBeforeThem() {
+        List<String> rooms = Stream.of(".peers", ".disk", ".ratis", ".log", "")
+                .map(room -> "org.gridspace.server.replication" + room)
+                .toList();
+        for (int i = 1; i < rooms.size(); i++) {
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(rooms.subList(0, i).toArray(String[]::new))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(rooms.get(i))
+                    .check(classesInQuestion());
+        }
     }
 
     @Test

@@ -11,13 +11,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.gridspace.benchmarks.process.Supervised;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.replication.CommandFormat;
 import org.gridspace.server.replication.Durability;
-import org.gridspace.server.replication.HostPeer;
 import org.gridspace.server.replication.RaftHost;
 import org.gridspace.server.replication.RaftHostConfig;
-import org.gridspace.server.replication.RatisLog;
-import org.gridspace.server.replication.Seat;
+import org.gridspace.server.replication.disk.CommandFormat;
+import org.gridspace.server.replication.log.RatisLog;
+import org.gridspace.server.replication.log.Seat;
+import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.Request;
 

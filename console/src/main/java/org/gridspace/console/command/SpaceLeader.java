@@ -12,8 +12,8 @@ import org.gridspace.console.outcome.CommandFailed;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.server.host.KnownHosts;
-import org.gridspace.server.replication.HostPeer;
-import org.gridspace.server.replication.Roster;
+import org.gridspace.server.replication.peers.HostPeer;
+import org.gridspace.server.replication.peers.Roster;
 import org.gridspace.vocabulary.HostPort;
 
 /**

@@ -24,8 +24,8 @@ import org.gridspace.server.backup.BackupDamaged;
 import org.gridspace.server.host.HostFailed;
 import org.gridspace.server.host.HostReplaced;
 import org.gridspace.server.host.NameTaken;
-import org.gridspace.server.replication.HostTaken;
-import org.gridspace.server.replication.StorageDamaged;
+import org.gridspace.server.replication.disk.HostTaken;
+import org.gridspace.server.replication.disk.StorageDamaged;
 import org.gridspace.worker.sandbox.SandboxUnavailable;
 
 /**

@@ -7,7 +7,7 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.HostProxy;
 import org.gridspace.discovery.MemberInfo;
-import org.gridspace.server.replication.HostPeer;
+import org.gridspace.server.replication.peers.HostPeer;
 
 /** What trackers know of a host that keeps replicas; told anew when its disk fills or empties. Confined to one thread but for {@link #close}. */
 final class HostSign implements AutoCloseable {

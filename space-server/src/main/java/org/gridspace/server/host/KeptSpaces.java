@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.gridspace.discovery.Marks;
 import org.gridspace.server.engine.command.Level;
-import org.gridspace.server.replication.WholeFile;
+import org.gridspace.server.replication.disk.WholeFile;
 import org.gridspace.server.transaction.KeptPlace;
 import org.jspecify.annotations.Nullable;
 

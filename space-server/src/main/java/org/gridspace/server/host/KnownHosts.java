@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.MemberInfo;
-import org.gridspace.server.replication.HostPeer;
+import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.vocabulary.HostPort;
 
 /**

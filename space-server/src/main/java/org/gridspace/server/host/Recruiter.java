@@ -17,9 +17,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridDiscovery;
-import org.gridspace.server.replication.FollowerView;
-import org.gridspace.server.replication.HostPeer;
 import org.gridspace.server.replication.Members;
+import org.gridspace.server.replication.peers.FollowerView;
+import org.gridspace.server.replication.peers.HostPeer;
 
 /**
  * Sees to it that the spaces that a host leads have as many replicas as they are to have: finds other hosts through the trackers, adds

@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.gridspace.server.backup.BackupInfo;
 import org.gridspace.server.backup.Beginning;
-import org.gridspace.server.replication.HostPeer;
-import org.gridspace.server.replication.StoredSpace;
+import org.gridspace.server.replication.disk.StoredSpace;
+import org.gridspace.server.replication.peers.HostPeer;
 
 /**
  * What a space can begin with.

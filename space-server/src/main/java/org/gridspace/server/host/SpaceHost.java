@@ -30,8 +30,8 @@ import org.gridspace.server.log.MemoryLog;
 import org.gridspace.server.net.Limits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
-import org.gridspace.server.replication.HostPeer;
-import org.gridspace.server.replication.HostTaken;
+import org.gridspace.server.replication.disk.HostTaken;
+import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.server.transaction.KeptPlace;
 import org.jspecify.annotations.Nullable;
 

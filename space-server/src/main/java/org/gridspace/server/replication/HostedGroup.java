@@ -22,6 +22,12 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.gridspace.server.log.CommandLog;
+import org.gridspace.server.replication.disk.StorageCheck;
+import org.gridspace.server.replication.log.RatisLog;
+import org.gridspace.server.replication.log.SpaceMachine;
+import org.gridspace.server.replication.peers.Doubt;
+import org.gridspace.server.replication.peers.Holding;
+import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 

@@ -11,6 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.gridspace.server.replication.disk.HostDirectory;
+import org.gridspace.server.replication.disk.HostTaken;
+import org.gridspace.server.replication.peers.Facts;
+import org.gridspace.server.replication.peers.HostPeer;
 import org.jspecify.annotations.Nullable;
 
 /** What a host does about its replicas when its {@link Neighbours} have told it something. Thread-safe. */

@@ -2,6 +2,7 @@ package org.gridspace.server.replication;
 
 import java.io.IOException;
 import java.util.UUID;
+import org.gridspace.server.replication.log.RatisLog;
 
 /** Decides which spaces of others a host keeps replicas of. */
 @FunctionalInterface

@@ -3,6 +3,9 @@ package org.gridspace.server.replication;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import org.gridspace.server.replication.peers.Facts;
+import org.gridspace.server.replication.peers.HostLine;
+import org.gridspace.server.replication.peers.HostPeer;
 
 /**
  * Lets the spaces that this host leads among several rise as soon as all members can follow: they are asked each time, and all have to answer, for a

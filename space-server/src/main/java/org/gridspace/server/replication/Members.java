@@ -25,6 +25,12 @@ import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.gridspace.server.replication.log.RatisLog;
+import org.gridspace.server.replication.peers.Facts;
+import org.gridspace.server.replication.peers.FollowerView;
+import org.gridspace.server.replication.peers.HostLine;
+import org.gridspace.server.replication.peers.HostPeer;
+import org.gridspace.server.replication.peers.Roster;
 import org.jspecify.annotations.Nullable;
 
 /**

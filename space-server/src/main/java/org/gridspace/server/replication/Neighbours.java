@@ -13,7 +13,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.gridspace.server.replication.Facts.Fact;
+import org.gridspace.server.replication.disk.HostMemory;
+import org.gridspace.server.replication.peers.Doubt;
+import org.gridspace.server.replication.peers.Facts;
+import org.gridspace.server.replication.peers.Facts.Fact;
+import org.gridspace.server.replication.peers.Greeting;
+import org.gridspace.server.replication.peers.Holding;
+import org.gridspace.server.replication.peers.HostLine;
+import org.gridspace.server.replication.peers.HostPeer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,12 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -34,6 +28,26 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.StateMachine;
 import org.gridspace.server.log.CommandLog;
+import org.gridspace.server.replication.disk.FolderForce;
+import org.gridspace.server.replication.disk.HostDirectory;
+import org.gridspace.server.replication.disk.HostTaken;
+import org.gridspace.server.replication.disk.ImageReader;
+import org.gridspace.server.replication.disk.Reopening;
+import org.gridspace.server.replication.disk.SpaceSeed;
+import org.gridspace.server.replication.disk.StorageCheck;
+import org.gridspace.server.replication.disk.StorageDamaged;
+import org.gridspace.server.replication.log.HostServices;
+import org.gridspace.server.replication.log.RatisLog;
+import org.gridspace.server.replication.log.Seat;
+import org.gridspace.server.replication.peers.Doubt;
+import org.gridspace.server.replication.peers.HostLine;
+import org.gridspace.server.replication.peers.HostPeer;
+import org.gridspace.server.replication.peers.Roster;
+import org.gridspace.server.replication.ratis.HostLoops;
+import org.gridspace.server.replication.ratis.LeaderProof;
+import org.gridspace.server.replication.ratis.PeerProxies;
+import org.gridspace.server.replication.ratis.ProvingRpc;
+import org.gridspace.server.replication.ratis.RatisProcess;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +69,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
     private final Map<UUID, HostedGroup> groups = new ConcurrentHashMap<>();
     private final ReadAhead ahead;
     private final Set<UUID> forgotten = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService timer;
-    private final ExecutorService background;
+    private final HostThreads threads = new HostThreads();
     private final Members members;
     private final Levels levels;
     private final Housekeeping housekeeping;
@@ -72,7 +85,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
             throws IOException {
         this.config = config;
         this.directory = directory;
-        this.ahead = new ReadAhead(directory, reader);
+        this.ahead = new ReadAhead(directory, reader, threads);
         this.port = config.port() != 0 ? config.port() : ports.port(config.address(), directory.port());
         this.properties = RaftSettings.of(config, directory.groups(), port);
         this.parameters = new Parameters();
@@ -93,11 +106,6 @@ public final class RaftHost implements AutoCloseable, HostServices {
         this.proxies = new PeerProxies(server);
         this.members = new Members(this);
         this.levels = new Levels(this);
-        var threads = new HostThreads();
-        var scheduled = new ScheduledThreadPoolExecutor(1, threads);
-        scheduled.setRemoveOnCancelPolicy(true);
-        this.timer = scheduled;
-        this.background = Executors.newCachedThreadPool(threads);
     }
 
     /**
@@ -124,8 +132,8 @@ public final class RaftHost implements AutoCloseable, HostServices {
         HostDirectory directory = HostDirectory.take(config.directory());
         try {
             var host = new RaftHost(config, directory, ports, reader);
-            host.recognition.requireAlone(host.address(), host.background);
-            directory.open(config.address(), host.port, config.durability());
+            host.recognition.requireAlone(host.address(), host.threads.background());
+            directory.open(config.address(), host.port, host.forcesLater());
             host.start();
             host.after(LOOK_MILLIS, host::look);
             return host;
@@ -140,8 +148,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
             server.start();
             RatisProcess.endPauseMonitor(server);
         } catch (IOException | RuntimeException e) {
-            timer.shutdownNow();
-            background.shutdownNow();
+            threads.abandon();
             loops.close();
             throw e;
         }
@@ -219,7 +226,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
                 .filter(host -> host.id().equals(id()))
                 .map(HostPeer::address)
                 .collect(Collectors.toSet());
-        recognition.requireNotAt(places, address(), background);
+        recognition.requireNotAt(places, address(), threads.background());
     }
 
     /** Hosts may be found at these addresses; whoever is missing is looked for there. */
@@ -534,21 +541,12 @@ public final class RaftHost implements AutoCloseable, HostServices {
 
     @Override
     public void after(long millis, Runnable task) {
-        try {
-            timer.schedule(task, millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.log(Level.TRACE, "the host has closed", e);
-        }
+        threads.after(millis, task);
     }
 
     @Override
     public boolean inBackground(Runnable task) {
-        try {
-            background.execute(task);
-            return true;
-        } catch (RejectedExecutionException e) {
-            return false;
-        }
+        return threads.inBackground(task);
     }
 
     /** Ends all logs and gives the directory up; the threads of the spaces must still run. Not to be called on one of them. */
@@ -563,14 +561,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
             LOG.log(Level.WARNING, "the Raft server didn't close in order", e);
         }
         loops.close();
-        timer.shutdownNow();
-        background.shutdown();
-        try {
-            inOrder &= background.awaitTermination(10, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            inOrder = false;
-        }
+        inOrder &= threads.end();
         destroyedSpaces().forEach(this::discardIfGone);
         directory.close(inOrder);
     }

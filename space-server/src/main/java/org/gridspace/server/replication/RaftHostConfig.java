@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.gridspace.server.engine.command.Level;
+import org.gridspace.server.replication.disk.RealPath;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,6 +10,8 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
+import org.gridspace.server.replication.ratis.ProvingRpc;
+import org.gridspace.server.replication.ratis.SnapshotPieces;
 
 /** What is set otherwise than Ratis has it, and why: {@code docs/design/log.md}. */
 final class RaftSettings {

@@ -7,6 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.gridspace.server.replication.disk.HostDirectory;
+import org.gridspace.server.replication.disk.ImageReader;
+import org.gridspace.server.replication.disk.StorageCheck;
 
 /** Looks at what a directory keeps, and reads its snapshots, while Ratis starts and trackers are asked. Thread-safe. */
 final class ReadAhead {
@@ -14,13 +17,13 @@ final class ReadAhead {
     private final Map<UUID, Future<StorageCheck>> begun = new ConcurrentHashMap<>();
 
     /** Begins with all spaces of a directory, each on a thread of its own, unless the reader is {@link ImageReader#NONE}. */
-    ReadAhead(HostDirectory directory, ImageReader reader) throws IOException {
+    ReadAhead(HostDirectory directory, ImageReader reader, HostThreads threads) throws IOException {
         this.directory = directory;
         if (reader != ImageReader.NONE) {
             for (UUID space : directory.spaces()) {
                 var check = new FutureTask<>(() -> StorageCheck.of(directory.group(space), reader));
                 begun.put(space, check);
-                new HostThreads().newThread(check).start();
+                threads.newThread(check).start();
             }
         }
     }

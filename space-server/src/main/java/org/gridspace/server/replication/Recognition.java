@@ -15,7 +15,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.gridspace.server.replication.Facts.Fact;
+import org.gridspace.server.replication.disk.DirectoryMark;
+import org.gridspace.server.replication.disk.HostDirectory;
+import org.gridspace.server.replication.disk.HostTaken;
+import org.gridspace.server.replication.peers.Facts;
+import org.gridspace.server.replication.peers.Facts.Fact;
+import org.gridspace.server.replication.peers.Greeting;
+import org.gridspace.server.replication.peers.HostLine;
+import org.gridspace.server.replication.peers.HostPeer;
 
 /**
  * Whether this process is the host that its directory says: it isn't if another one is at work under that identity, and it has forgotten something if the

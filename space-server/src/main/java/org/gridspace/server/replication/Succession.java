@@ -12,6 +12,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,7 @@
 /**
- * The durable and replicated command log: {@link org.gridspace.server.replication.RatisLog} behind the port {@link
- * org.gridspace.server.log.CommandLog}, one Raft group a space, and {@link org.gridspace.server.replication.RaftHost}, the one Raft
- * server of a host process. Apache Ratis stays inside this package. Its threads hand over committed batches; everything about a replica happens
- * on its space's one thread. May import {@code org.gridspace.server.log} and the commands of {@code org.gridspace.server.engine}.
+ * The replicas of a host process: {@link org.gridspace.server.replication.RaftHost}, its one Raft server with a group for each space, and what it does
+ * about their members and leaders. Its rooms import one way only: {@code peers}, {@code disk}, {@code ratis}, {@code log}, and this package last. Apache
+ * Ratis stays within them. May import {@code org.gridspace.server.log} and the commands of {@code org.gridspace.server.engine}.
  */
 @NullMarked
 package org.gridspace.server.replication;

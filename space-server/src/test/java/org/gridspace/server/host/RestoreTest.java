@@ -16,7 +16,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.JeriReference;
 import org.gridspace.server.backup.BackupReader;
 import org.gridspace.server.replication.Durability;
-import org.gridspace.server.replication.HostTaken;
+import org.gridspace.server.replication.disk.HostTaken;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.junit.jupiter.api.AfterEach;

@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.util.List;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.replication.disk.EntryFormat;
+import org.gridspace.server.replication.disk.LogBatch;
+import org.gridspace.server.replication.disk.PartsInOrder;
 import org.junit.jupiter.api.Test;
 
 /** What is in a log entry. */

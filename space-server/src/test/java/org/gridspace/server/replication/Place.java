@@ -22,6 +22,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.replication.log.RatisLog;
+import org.gridspace.server.replication.log.Seat;
+import org.gridspace.server.replication.peers.HostPeer;
 
 /** A host with at most one replica, and the thread of its space. */
 final class Place implements AutoCloseable {

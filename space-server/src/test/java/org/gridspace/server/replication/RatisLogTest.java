@@ -14,6 +14,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.gridspace.server.log.CommandLog;
+import org.gridspace.server.replication.disk.SnapshotFile;
+import org.gridspace.server.replication.disk.SnapshotShelf;
+import org.gridspace.server.replication.log.Seat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -14,7 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.gridspace.server.replication.Facts.Fact;
+import org.gridspace.server.replication.disk.HostDirectory;
+import org.gridspace.server.replication.disk.HostTaken;
+import org.gridspace.server.replication.peers.Facts;
+import org.gridspace.server.replication.peers.Facts.Fact;
+import org.gridspace.server.replication.peers.Greeting;
+import org.gridspace.server.replication.peers.Holding;
+import org.gridspace.server.replication.peers.HostLine;
+import org.gridspace.server.replication.peers.HostPeer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,7 +144,7 @@ class RecognitionTest {
     void host_askedBeforeItHasOpenedAReplica_answersWhatItRemembers() throws Exception {
         var other = new HostPeer(UUID.randomUUID().toString(), "127.0.0.1:1", "127.0.0.1:1");
         try (HostDirectory kept = HostDirectory.take(folder(0))) {
-            kept.open("127.0.0.1", 1, Durability.FSYNC);
+            kept.open("127.0.0.1", 1, false);
             Files.createDirectories(kept.group(space));
             kept.members(space, List.of(other, new HostPeer(kept.id(), "127.0.0.1:1", "127.0.0.1:1")));
         }
@@ -178,7 +185,7 @@ class RecognitionTest {
     /** In the first folder: one replica of the space among others, and one of a space that nobody else keeps. */
     private void keep(UUID own) throws IOException {
         try (HostDirectory original = HostDirectory.take(folder(0))) {
-            original.open("127.0.0.1", 1, Durability.FSYNC);
+            original.open("127.0.0.1", 1, false);
             for (UUID one : List.of(space, own)) {
                 Files.createDirectories(original.group(one));
                 original.members(one, one.equals(own) ? MEMBERS.subList(0, 1) : MEMBERS);
@@ -201,9 +208,9 @@ class RecognitionTest {
         Files.move(folder(0), folder(1)); // where the copy can't see it
         try (HostDirectory copied = HostDirectory.take(copy);
                 HostDirectory original = HostDirectory.take(folder(1))) {
-            copied.open("127.0.0.1", 2, Durability.FSYNC);
-            original.open("127.0.0.1", 1, Durability.FSYNC);
-            original.open("127.0.0.1", 1, Durability.FSYNC);
+            copied.open("127.0.0.1", 2, false);
+            original.open("127.0.0.1", 1, false);
+            original.open("127.0.0.1", 1, false);
             var one = new Recognition(original, new HostLine(null));
             var other = new Recognition(copied, new HostLine(null));
             var host = new HostPeer(original.id(), "127.0.0.1:3", "127.0.0.1:3");

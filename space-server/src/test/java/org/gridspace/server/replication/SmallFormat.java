@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.gridspace.server.engine.Asked;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.replication.disk.CommandFormat;
 import org.gridspace.wire.Request;
 
 /** The two commands of these tests as bytes. */

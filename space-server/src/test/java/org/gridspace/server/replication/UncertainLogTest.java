@@ -12,6 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.gridspace.server.engine.command.Level;
 import org.gridspace.server.log.CommandLog;
+import org.gridspace.server.replication.disk.LogBatch;
+import org.gridspace.server.replication.log.HostServices;
+import org.gridspace.server.replication.log.RatisLog;
+import org.gridspace.server.replication.log.Seat;
+import org.gridspace.server.replication.log.SpaceMachine;
+import org.gridspace.server.replication.peers.HostPeer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

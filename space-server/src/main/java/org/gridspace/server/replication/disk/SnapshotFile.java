@@ -1,0 +1,271 @@
+package org.gridspace.server.replication.disk;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
+import org.gridspace.server.engine.SpaceEngine;
+import org.gridspace.server.log.CommandLog;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A snapshot on disk: a picture of the state after the entry of this term and index. All integers are big-endian.
+ *
+ * <pre>
+ * file = "GRIDSNAP" (8 bytes), version (4, 1), term (8), index (8), image, length of the image (8), CRC32C of everything before (4)
+ * </pre>
+ *
+ * @param path the file
+ * @param term of the last entry that is in it
+ * @param index of the last entry that is in it
+ */
+public record SnapshotFile(Path path, long term, long index) {
+    private static final long MAGIC = 0x4752_4944_534e_4150L;
+    private static final int VERSION = 1;
+    private static final int HEADER = 28;
+    private static final int TRAILER = 12;
+    private static final int BUFFER = 1 << 16;
+    private static final Pattern NAME = Pattern.compile("space-(\\d{1,19})-(\\d{1,19})\\.snapshot");
+    private static final String TEMPORARY = ".unfinished";
+    public static final String REMEDY =
+            "Move the file away so that the snapshot before it and the log are used; if the start is then refused for a gap in the log,"
+                    + " a group of several replicas can do without this one: move the whole directory of the space away and add the host anew; otherwise"
+                    + " the space comes back only from a copy of the directory";
+
+    /** The oldest first. */
+    static final Comparator<SnapshotFile> BY_INDEX = Comparator.comparingLong(SnapshotFile::index);
+
+    /** The snapshot that a file's name says it is. */
+    static Optional<SnapshotFile> named(Path path) {
+        Matcher name = NAME.matcher(path.getFileName().toString());
+        if (!name.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new SnapshotFile(path, Long.parseLong(name.group(2)), Long.parseLong(name.group(1))));
+    }
+
+    /** Whether the file is one that a process didn't finish writing. */
+    static boolean isUnfinished(Path path) {
+        return path.getFileName().toString().endsWith(TEMPORARY);
+    }
+
+    /** Writes a snapshot: it is there completely or not at all, and stays. */
+    public static SnapshotFile write(Path directory, long term, long index, CommandLog.Image image) throws IOException {
+        Path path = directory.resolve(String.format("space-%019d-%d.snapshot", index, term));
+        Path temporary = directory.resolve(path.getFileName() + TEMPORARY);
+        try (FileChannel channel = FileChannel.open(
+                temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+            var counted = new Counted(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER));
+            var checked = new CheckedOutputStream(counted, new CRC32C());
+            var out = new DataOutputStream(checked);
+            out.writeLong(MAGIC);
+            out.writeInt(VERSION);
+            out.writeLong(term);
+            out.writeLong(index);
+            image.writeTo(new Unclosable(out));
+            out.writeLong(counted.count - HEADER);
+            out.writeInt((int) checked.getChecksum().getValue());
+            out.flush();
+            channel.force(true);
+        } catch (IOException | RuntimeException e) {
+            Files.deleteIfExists(temporary);
+            throw e;
+        }
+        Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        FolderForce.force(directory);
+        return new SnapshotFile(path, term, index);
+    }
+
+    /** Brings a file to the disk. */
+    static void force(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    /** Reads all of it. */
+    void check() throws IOException {
+        check(ImageReader.NONE);
+    }
+
+    /** The same, and has its image read on the way. */
+    WholeSnapshot check(ImageReader reader) throws IOException {
+        long size = Files.size(path);
+        if (size < HEADER + TRAILER) {
+            throw damaged(size, "it ends there; a snapshot has at least " + (HEADER + TRAILER) + " bytes");
+        }
+        var crc = new CRC32C();
+        try (var in = new DataInputStream(
+                new CheckedInputStream(new BufferedInputStream(Files.newInputStream(path), BUFFER), crc))) {
+            if (in.readLong() != MAGIC) {
+                throw damaged(0, "it doesn't begin like a snapshot");
+            }
+            int version = in.readInt();
+            if (version != VERSION) {
+                throw new StorageDamaged(
+                        path, 8, "version " + version, "This program reads version " + VERSION + ": use a newer one");
+            }
+            if (in.readLong() != term || in.readLong() != index) {
+                throw damaged(12, "term and index aren't those of the name");
+            }
+            var image = new Bounded(in, size - HEADER - TRAILER);
+            SpaceEngine engine = engineOf(image, reader);
+            skip(in, image.left);
+            if (in.readLong() != size - HEADER - TRAILER) {
+                throw damaged(size - TRAILER, "the length isn't that of the image");
+            }
+            int expected = (int) crc.getValue();
+            if (in.readInt() != expected) {
+                throw damaged(size - 4, "the checksum is wrong");
+            }
+            return new WholeSnapshot(this, engine);
+        }
+    }
+
+    /** Null if that fails: either the checksum says why, or whoever reads it again learns that. */
+    private static @Nullable SpaceEngine engineOf(InputStream image, ImageReader reader) {
+        try {
+            return reader.read(image);
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            return null;
+        }
+    }
+
+    private StorageDamaged damaged(long offset, String what) {
+        return new StorageDamaged(path, offset, what, REMEDY);
+    }
+
+    private static void skip(InputStream in, long count) throws IOException {
+        byte[] buffer = new byte[BUFFER];
+        for (long left = count; left > 0; ) {
+            int read = in.read(buffer, 0, (int) Math.min(buffer.length, left));
+            if (read < 0) {
+                throw new EOFException("a snapshot got shorter while it was read");
+            }
+            left -= read;
+        }
+    }
+
+    /** The image in it, which ends where the image does. The caller has checked the file. */
+    public InputStream image() throws IOException {
+        InputStream in = new BufferedInputStream(Files.newInputStream(path), BUFFER);
+        try {
+            in.skipNBytes(HEADER);
+            return new Bounded(in, Files.size(path) - HEADER - TRAILER);
+        } catch (IOException | RuntimeException e) {
+            in.close();
+            throw e;
+        }
+    }
+
+    /** How long the file is. */
+    public long bytes() throws IOException {
+        return Files.size(path);
+    }
+
+    private static final class Counted extends OutputStream {
+        private final OutputStream out;
+        private long count;
+
+        Counted(OutputStream out) {
+            this.out = out;
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            out.write(b);
+            count++;
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            out.write(bytes, from, length);
+            count += length;
+        }
+
+        @Override
+        public void flush() throws IOException {
+            out.flush();
+        }
+    }
+
+    private static final class Unclosable extends OutputStream {
+        private final OutputStream out;
+
+        Unclosable(OutputStream out) {
+            this.out = out;
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            out.write(b);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            out.write(bytes, from, length);
+        }
+
+        @Override
+        public void flush() throws IOException {
+            out.flush();
+        }
+    }
+
+    private static final class Bounded extends InputStream {
+        private final InputStream in;
+        private long left;
+
+        Bounded(InputStream in, long length) {
+            this.in = in;
+            this.left = length;
+        }
+
+        @Override
+        public int read() throws IOException {
+            if (left <= 0) {
+                return -1;
+            }
+            int next = in.read();
+            left -= next < 0 ? 0 : 1;
+            return next;
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            if (left <= 0) {
+                return length == 0 ? 0 : -1;
+            }
+            int read = in.read(bytes, from, (int) Math.min(length, left));
+            left -= Math.max(0, read);
+            return read;
+        }
+
+        @Override
+        public int available() throws IOException {
+            return (int) Math.min(left, in.available());
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
+    }
+}

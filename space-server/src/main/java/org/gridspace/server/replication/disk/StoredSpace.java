@@ -1,0 +1,92 @@
+package org.gridspace.server.replication.disk;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.UUID;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.gridspace.disk.FileClaim;
+import org.gridspace.server.engine.SpaceEngine;
+import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.Polling;
+import org.gridspace.server.replication.peers.HostPeer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a host's directory keeps of a space, as an engine: the newest snapshot, and all entries of the log after it, whether a majority had them or not. Nothing in the
+ * directory is changed.
+ *
+ * @param engine the state
+ * @param others who else kept the space; what only they had is missing
+ */
+public record StoredSpace(SpaceEngine engine, List<HostPeer> others) {
+    /**
+     * Reads one.
+     *
+     * @param host the host's directory, which no process may use
+     * @throws StorageDamaged with file and offset if it can't be trusted
+     */
+    public static StoredSpace read(Path host, UUID space) throws IOException {
+        if (FileClaim.isClaimed(host.resolve("lock"))) {
+            throw new FileSystemException(
+                    host.toString(),
+                    null,
+                    "it is used by another process" + FileClaim.owner(host.resolve("lock"))
+                            + ": make a backup of the space, or end that host first");
+        }
+        Path group = host.resolve("groups").resolve(space.toString());
+        StorageCheck found = StorageCheck.of(group);
+        if (found.isEmpty()) {
+            throw new StorageDamaged(group, "nothing is kept there", "Use another host's directory");
+        }
+        Loss loss = found.loss();
+        if (loss != null) {
+            throw found.refusal(loss);
+        }
+        String self = HostDirectory.idIn(host);
+        return new StoredSpace(
+                engine(found),
+                found.voters().stream()
+                        .filter(voter -> !voter.id().equals(self))
+                        .toList());
+    }
+
+    private static SpaceEngine engine(StorageCheck found) throws IOException {
+        long seed = new SecureRandom().nextLong();
+        WholeSnapshot whole = found.snapshot();
+        if (whole == null) {
+            var engine = new SpaceEngine(seed);
+            replay(found, -1, engine);
+            return engine;
+        }
+        SnapshotFile snapshot = whole.file();
+        try (InputStream image = snapshot.image()) {
+            SpaceEngine engine = SpaceEngine.restore(image, seed, EngineLimits.DEFAULT, Polling.DEFAULT);
+            replay(found, snapshot.index(), engine);
+            return engine;
+        }
+    }
+
+    /** Applies the entries of the log after this one. */
+    private static void replay(StorageCheck found, long after, SpaceEngine engine) throws IOException {
+        var parts = new PartsInOrder();
+        for (Stretch stretch : found.entries()) {
+            stretch.forEach(entry -> {
+                if (entry.getIndex() > after && entry.hasStateMachineLogEntry()) {
+                    apply(parts.next(entry.getStateMachineLogEntry().getLogData()), engine);
+                }
+            });
+        }
+    }
+
+    private static void apply(@Nullable ByteString batch, SpaceEngine engine) throws IOException {
+        if (batch != null) {
+            EntryFormat.batch(batch, CommandFormat.STANDARD)
+                    .items()
+                    .forEach(item -> engine.apply(item.command(), item.nowMillis(), (request, outcome) -> {}));
+        }
+    }
+}

@@ -1,0 +1,377 @@
+package org.gridspace.server.replication.log;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
+import org.gridspace.server.memory.Errors;
+import org.gridspace.server.replication.disk.AcknowledgedMark;
+import org.gridspace.server.replication.disk.EntryFormat;
+import org.gridspace.server.replication.disk.LogBatch;
+import org.gridspace.server.replication.disk.MembersFile;
+import org.gridspace.server.replication.disk.PartsInOrder;
+import org.gridspace.server.replication.disk.SnapshotFile;
+import org.gridspace.server.replication.disk.SnapshotShelf;
+import org.gridspace.server.replication.disk.StorageCheck;
+import org.gridspace.server.replication.disk.WholeSnapshot;
+import org.gridspace.server.replication.ratis.ForceBacklog;
+import org.gridspace.server.replication.ratis.IdleLogWorker;
+import org.gridspace.server.replication.ratis.KeptSignal;
+import org.gridspace.server.replication.ratis.SegmentNames;
+import org.gridspace.server.replication.ratis.VoteFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Ratis drives: hands committed batches to the space's thread, in order, one task each, with a bound on the bytes that wait there.
+ * Ratis calls it on its threads; whatever concerns the replica runs on the space's.
+ */
+public final class SpaceMachine extends BaseStateMachine implements StateMachine.EventApi, StateMachine.LeaderEventApi {
+    private static final Logger LOG = System.getLogger(SpaceMachine.class.getName());
+    /** What an entry costs beside its bytes when it is applied again, in bytes. */
+    private static final int ENTRY_COST = 512;
+
+    private final RatisLog log;
+    private final SnapshotShelf shelf;
+    private final Backlog backlog = new Backlog(8 << 20);
+    private final PartsInOrder parts = new PartsInOrder();
+    private final StateMachine.DataApi data;
+    /** A snapshot that was written and that Ratis hasn't been told of. */
+    private final AtomicReference<@Nullable SnapshotFile> finished = new AtomicReference<>();
+    /** Whether this replica's signal was replaced. Confined to Ratis' thread that applies entries. */
+    private boolean signalled;
+
+    private volatile @Nullable AcknowledgedMark acknowledged;
+    private volatile @Nullable RaftLog entries;
+
+    /**
+     * A machine.
+     *
+     * @param forcesLater whether entries count before they have been forced to the disk
+     */
+    SpaceMachine(RatisLog log, Path snapshots, boolean forcesLater) {
+        this.log = log;
+        this.shelf = new SnapshotShelf(snapshots);
+        ForceBacklog.Opened opened = () -> getServer().join().getDivision(getGroupId());
+        this.data = new SegmentNames(opened, forcesLater ? new ForceBacklog(opened) : StateMachine.DataApi.DEFAULT);
+    }
+
+    @Override
+    public StateMachine.DataApi data() {
+        return data;
+    }
+
+    @Override
+    public void initialize(RaftServer raftServer, RaftGroupId raftGroupId, RaftStorage storage) throws IOException {
+        super.initialize(raftServer, raftGroupId, storage);
+        acknowledged = AcknowledgedMark.of(group());
+        VoteFile.takeOver(storage, this::unwritable);
+        getLifeCycle().startAndTransition(() -> {
+            log.awaitStart();
+            restoreLatest(log::restoreSoon);
+        });
+    }
+
+    /** How a snapshot becomes the replica's state. */
+    @FunctionalInterface
+    private interface Restoring {
+        void restore(WholeSnapshot snapshot) throws IOException;
+    }
+
+    private void restoreLatest(Restoring restoring) throws IOException {
+        WholeSnapshot whole = shelf.load();
+        if (whole == null) {
+            return;
+        }
+        parts.clear();
+        restoring.restore(whole);
+        SnapshotFile snapshot = whole.file();
+        setLastAppliedTermIndex(TermIndex.valueOf(snapshot.term(), snapshot.index()));
+        LOG.log(
+                Level.INFO,
+                "space " + log.space() + ": state up to entry " + snapshot.index() + " comes from its snapshot");
+    }
+
+    @Override
+    public StateMachineStorage getStateMachineStorage() {
+        return shelf;
+    }
+
+    public SnapshotShelf shelf() {
+        return shelf;
+    }
+
+    private Path group() {
+        return Objects.requireNonNull(shelf.directory().getParent());
+    }
+
+    // ----- entries
+
+    @Override
+    public TransactionContext startTransaction(RaftClientRequest request) {
+        Message message = request.getMessage();
+        if (!(message instanceof EntryMessage entry)) {
+            TransactionContext refused = TransactionContext.newBuilder()
+                    .setStateMachine(this)
+                    .setClientRequest(request)
+                    .build();
+            return refused.setException(new IOException("only the replica itself writes to its log"));
+        }
+        return TransactionContext.newBuilder()
+                .setStateMachine(this)
+                .setClientRequest(request)
+                .setLogData(entry.content())
+                .setStateMachineContext(entry)
+                .build();
+    }
+
+    /** Notes what is acknowledged when the entry that comes next has been applied. */
+    private void acknowledge() {
+        AcknowledgedMark mark = acknowledged;
+        if (mark == null) {
+            return;
+        }
+        try {
+            RaftLog written = entries();
+            mark.reach(Math.min(written.getLastCommittedIndex(), written.getFlushIndex()));
+        } catch (IOException e) {
+            unwritable(e);
+        }
+    }
+
+    private RaftLog entries() throws IOException {
+        RaftLog known = entries;
+        if (known == null) {
+            known = getServer().join().getDivision(getGroupId()).getRaftLog();
+            entries = known;
+        }
+        return known;
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        acknowledge();
+        LogEntryProto entry = transaction.getLogEntry();
+        ByteString data = entry.getStateMachineLogEntry().getLogData();
+        LogBatch batch = batch(entry.getIndex(), data, transaction.getStateMachineContext());
+        boolean complete = parts.isEmpty();
+        backlog.enter(data.size());
+        var done = new CompletableFuture<Message>();
+        log.execute(
+                () -> {
+                    try {
+                        if (batch != null) {
+                            log.apply(batch);
+                        }
+                        log.applied(entry.getTerm(), entry.getIndex(), data.size() + ENTRY_COST, complete);
+                    } finally {
+                        backlog.leave(data.size());
+                        done.complete(Message.EMPTY);
+                    }
+                },
+                () -> {
+                    backlog.leave(data.size());
+                    done.complete(Message.EMPTY);
+                });
+        return done;
+    }
+
+    private @Nullable LogBatch batch(long index, ByteString data, @Nullable Object context) {
+        try {
+            ByteString whole = parts.next(data);
+            if (context instanceof EntryMessage own) {
+                return own.batch();
+            }
+            return whole == null ? null : EntryFormat.batch(whole, log.format());
+        } catch (IOException | RuntimeException e) {
+            // Ratis closes this replica on an exception from here, and applies nothing further
+            var fatal = new IllegalStateException(
+                    "entry " + index + " of space " + log.space()
+                            + " can't be read: this replica stops here. Was it written by a newer version of the program?",
+                    e);
+            log.failed(fatal);
+            throw fatal;
+        }
+    }
+
+    /** Every leader begins with an entry that comes here. */
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        if (!signalled) {
+            signalled = true;
+            takeOverSignal();
+        }
+        acknowledge();
+        boolean complete = parts.isEmpty();
+        log.execute(() -> log.applied(term, index, 0, complete), () -> {});
+    }
+
+    private void takeOverSignal() {
+        try {
+            KeptSignal.takeOver(getServer().join().getDivision(getGroupId()));
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "space " + log.space() + " closes", e);
+        }
+    }
+
+    /** The space's thread has applied this entry. */
+    void reached(long term, long index) {
+        updateLastAppliedTermIndex(term, index);
+    }
+
+    // ----- leading
+
+    @Override
+    public void notifyLeaderReady() {
+        log.execute(log::ready, () -> {});
+    }
+
+    @Override
+    public void notifyNotLeader(Collection<TransactionContext> pending) {
+        log.execute(log::deposed, () -> {});
+    }
+
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId newLeader) {
+        log.membersChanged();
+    }
+
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+        try {
+            log.remember(new MembersFile(shelf.directory().resolveSibling(StorageCheck.CURRENT)).written(index));
+        } catch (IOException e) {
+            unwritable(e);
+        }
+        log.membersChanged();
+    }
+
+    @Override
+    public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+        unwritable(cause);
+    }
+
+    private void unwritable(Throwable cause) {
+        Errors.tellWrapped(cause);
+        Throwable reason = cause;
+        while (!(reason instanceof FileSystemException) && reason.getCause() != null) {
+            reason = reason.getCause();
+        }
+        String file =
+                reason instanceof FileSystemException ? "" : shelf.directory().getParent() + ": ";
+        log.failed(new IOException("can't write to " + file + reason.getMessage(), cause));
+    }
+
+    // ----- snapshots
+
+    /** A snapshot was written; Ratis hears of it with {@link #takeSnapshot}. */
+    void wrote(SnapshotFile snapshot) {
+        finished.set(snapshot);
+    }
+
+    @Override
+    public long takeSnapshot() throws IOException {
+        SnapshotFile snapshot = finished.getAndSet(null);
+        if (snapshot != null) {
+            shelf.adopt(snapshot);
+        }
+        return shelf.purgeIndex();
+    }
+
+    @Override
+    public void pause() {
+        getLifeCycle().transition(LifeCycle.State.PAUSING);
+        getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    @Override
+    public void reinitialize() throws IOException {
+        getLifeCycle().startAndTransition(() -> {
+            finished.set(null);
+            restoreLatest(snapshot -> log.onThread(() -> log.restore(snapshot)));
+        });
+    }
+
+    @Override
+    public void close() {
+        if (!getLifeCycleState().isClosingOrClosed()) {
+            getLifeCycle().checkStateAndClose();
+        }
+        closeMark();
+        RaftLog written = entries;
+        if (written != null) {
+            IdleLogWorker.end(written);
+        }
+        log.execute(log::ended, () -> {});
+    }
+
+    private void closeMark() {
+        AcknowledgedMark mark = acknowledged;
+        try {
+            if (mark != null) {
+                mark.close();
+            }
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "space " + log.space() + ": a file couldn't be closed", e);
+        }
+    }
+
+    /** An entry on its way from the leader: its bytes, and with the last one of a batch, that batch. */
+    public record EntryMessage(ByteString content, @Nullable LogBatch batch) implements Message {
+        @Override
+        public ByteString getContent() {
+            return content;
+        }
+    }
+
+    /** How many bytes of entries wait for the space's thread. Thread-safe. */
+    private static final class Backlog {
+        private final long most;
+        private long bytes;
+
+        Backlog(long most) {
+            this.most = most;
+        }
+
+        synchronized void enter(int size) {
+            boolean interrupted = false;
+            while (bytes > most) {
+                try {
+                    wait();
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+            bytes += size;
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        synchronized void leave(int size) {
+            bytes -= size;
+            notifyAll();
+        }
+    }
+}

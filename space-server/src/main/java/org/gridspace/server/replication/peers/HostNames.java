@@ -1,0 +1,105 @@
+package org.gridspace.server.replication.peers;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
+import org.apache.ratis.thirdparty.io.grpc.NameResolver;
+import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
+import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.StatusOr;
+import org.gridspace.vocabulary.HostPort;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds hosts for Ratis' gRPC as every other connection does. gRPC itself takes them for parts of a URI, which refuses names with an underscore, and asks
+ * for a proxy. Thread-safe.
+ */
+final class HostNames extends NameResolver {
+    private static final NameResolverProvider PROVIDER = new Provider();
+
+    private final HostPort place;
+    private final Executor executor;
+    private volatile @Nullable Listener2 listener;
+
+    private HostNames(HostPort place, Executor executor) {
+        this.place = place;
+        this.executor = executor;
+    }
+
+    /** For all channels that are opened from now on; again is harmless. */
+    static void use() {
+        NameResolverRegistry.getDefaultRegistry().register(PROVIDER);
+    }
+
+    /** Of all providers it is asked first, and that makes its scheme the one of targets that have none: HOST:PORT. */
+    private static final class Provider extends NameResolverProvider {
+        @Override
+        protected boolean isAvailable() {
+            return true;
+        }
+
+        @Override
+        protected int priority() {
+            return 10; // gRPC's own has 5
+        }
+
+        @Override
+        public String getDefaultScheme() {
+            return "gridspace";
+        }
+
+        @Override
+        public @Nullable NameResolver newNameResolver(URI target, Args args) {
+            return getDefaultScheme().equals(target.getScheme())
+                    ? new HostNames(
+                            HostPort.parse(target.getPath().substring(1)),
+                            Objects.requireNonNull(args.getOffloadExecutor()))
+                    : null;
+        }
+    }
+
+    @Override
+    public String getServiceAuthority() {
+        return place.toString();
+    }
+
+    @Override
+    public void start(Listener2 newListener) {
+        listener = newListener;
+        refresh();
+    }
+
+    /** After a connection has failed: a container that was started again may have another address. */
+    @Override
+    public void refresh() {
+        Listener2 told = listener;
+        if (told != null) {
+            executor.execute(() -> told.onResult(
+                    ResolutionResult.newBuilder().setAddressesOrError(find()).build()));
+        }
+    }
+
+    private StatusOr<List<EquivalentAddressGroup>> find() {
+        try {
+            return StatusOr.fromValue(Arrays.stream(InetAddress.getAllByName(place.host()))
+                    .map(address -> new EquivalentAddressGroup(new InetSocketAddress(address, place.port())))
+                    .toList());
+        } catch (UnknownHostException e) {
+            return StatusOr.fromStatus(Status.UNAVAILABLE
+                    .withDescription("no such host: " + place.host())
+                    .withCause(e));
+        }
+    }
+
+    @Override
+    public void shutdown() {
+        listener = null;
+    }
+}

@@ -1,0 +1,136 @@
+package org.gridspace.server.replication.ratis;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.leader.LogAppender;
+
+/**
+ * Proves that one replica still leads: a majority answered a message that was sent after the question. (Ratis' own linearizable read
+ * doesn't ask again while its commit index stays the same, so that a leader which was stopped for a while answers with stale
+ * state.) A later change of leader needs a majority that overlaps, and a member that has answered this leader hadn't turned to
+ * another one by then. Thread-safe.
+ */
+public final class LeaderProof {
+    private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
+    private final Set<Round> rounds = new LinkedHashSet<>();
+
+    /** Messages to this member go through this appender from here on. */
+    void appender(LogAppender appender) {
+        appenders.put(appender.getFollowerId(), appender);
+    }
+
+    /** Runs the task, on any thread, once a majority of these members has answered; never if that doesn't happen. */
+    public void ask(RaftPeerId self, RaftConfiguration members, Runnable proven) {
+        ask(
+                members,
+                false,
+                answered -> {
+                    answered.add(self);
+                    return majority(members.getCurrentPeers(), answered)
+                            && majority(members.getPreviousPeers(), answered);
+                },
+                proven);
+    }
+
+    /** Runs the task, on any thread, once this member has answered; never if that doesn't happen. */
+    public void reach(RaftPeerId member, RaftConfiguration members, Runnable reached) {
+        ask(members, true, answered -> answered.contains(member), reached);
+    }
+
+    private void ask(RaftConfiguration members, boolean lasting, Predicate<Set<RaftPeerId>> enough, Runnable proven) {
+        var round = new Round(lasting, enough, proven);
+        for (RaftPeer peer : members.getAllPeers()) {
+            LogAppender appender = appenders.get(peer.getId());
+            if (appender != null) {
+                round.sent.put(peer.getId(), new Sent(appender, appender.getCallId()));
+            }
+        }
+        synchronized (this) {
+            rounds.add(round);
+        }
+        round.sent.values().forEach(sent -> sent.appender.triggerHeartbeat());
+    }
+
+    /** Forgets what was {@link #ask}ed. */
+    public synchronized void forget() {
+        rounds.removeIf(round -> !round.lasting);
+    }
+
+    /** A member has answered. */
+    void answered(LogAppender appender, AppendEntriesReplyProto reply) {
+        if (!reply.getServerReply().getSuccess()) {
+            return;
+        }
+        Set<Runnable> proven = new LinkedHashSet<>();
+        boolean again = false;
+        synchronized (this) {
+            for (Iterator<Round> each = rounds.iterator(); each.hasNext(); ) {
+                Round round = each.next();
+                again |= !round.answered(appender, reply.getServerReply().getCallId());
+                if (round.isProven()) {
+                    each.remove();
+                    proven.add(round.proven);
+                }
+            }
+        }
+        if (again) {
+            appender.triggerHeartbeat(); // a message that was being made when it was asked for took the request with it
+        }
+        proven.forEach(Runnable::run);
+    }
+
+    private static boolean majority(Iterable<RaftPeer> voters, Set<RaftPeerId> answered) {
+        int count = 0;
+        int yes = 0;
+        for (RaftPeer voter : voters) {
+            count++;
+            if (answered.contains(voter.getId())) {
+                yes++;
+            }
+        }
+        return count == 0 || yes > count / 2;
+    }
+
+    private record Sent(LogAppender appender, long callId) {}
+
+    private static final class Round {
+        private final Map<RaftPeerId, Sent> sent = new HashMap<>();
+        private final Set<RaftPeerId> answered = new HashSet<>();
+        private final boolean lasting;
+        private final Predicate<Set<RaftPeerId>> enough;
+        private final Runnable proven;
+
+        Round(boolean lasting, Predicate<Set<RaftPeerId>> enough, Runnable proven) {
+            this.lasting = lasting;
+            this.enough = enough;
+            this.proven = proven;
+        }
+
+        /** False if the answer is to an earlier message. */
+        boolean answered(LogAppender appender, long callId) {
+            Sent question = sent.get(appender.getFollowerId());
+            if (question == null || question.appender != appender) {
+                return true;
+            }
+            if (appender.getCallIdComparator().compare(callId, question.callId) < 0) {
+                return false;
+            }
+            answered.add(appender.getFollowerId());
+            return true;
+        }
+
+        boolean isProven() {
+            return enough.test(answered);
+        }
+    }
+}

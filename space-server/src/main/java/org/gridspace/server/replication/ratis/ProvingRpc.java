@@ -1,0 +1,116 @@
+package org.gridspace.server.replication.ratis;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/**
+ * Ratis over gRPC, and each group's {@link LeaderProof} hears the answers of its followers. Ratis makes it by its name. Thread-safe.
+ */
+public final class ProvingRpc implements RpcType {
+    private static final String PROOFS = "gridspace.proofs";
+
+    /** What Ratis makes it with. */
+    public ProvingRpc() {}
+
+    @Override
+    public String name() {
+        return ProvingRpc.class.getName();
+    }
+
+    @Override
+    public RpcFactory newFactory(Parameters parameters) {
+        return new Factory(parameters, parameters.get(PROOFS, Proofs.class));
+    }
+
+    public static void listen(Parameters parameters, Proofs proofs) {
+        parameters.put(PROOFS, proofs, Proofs.class);
+    }
+
+    /** The proofs of all groups. */
+    public static final class Proofs {
+        private final Map<RaftGroupId, LeaderProof> proofs = new ConcurrentHashMap<>();
+
+        public LeaderProof of(RaftGroupId group) {
+            return proofs.computeIfAbsent(group, key -> new LeaderProof());
+        }
+
+        public void remove(RaftGroupId group) {
+            proofs.remove(group);
+        }
+    }
+
+    private static final class Factory extends GrpcFactory {
+        private final Proofs proofs;
+
+        Factory(Parameters parameters, Proofs proofs) {
+            super(parameters);
+            this.proofs = proofs;
+        }
+
+        @Override
+        public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+            LeaderProof proof = proofs.of(server.getGroup().getGroupId());
+            LogAppender appender = new FollowerAppender(server, new Listening(state, proof), follower);
+            proof.appender(appender);
+            return appender;
+        }
+    }
+
+    private record Listening(LeaderState state, LeaderProof proof) implements LeaderState {
+        @Override
+        public void restart(LogAppender appender) {
+            state.restart(appender);
+        }
+
+        @Override
+        public AppendEntriesRequestProto newAppendEntriesRequestProto(
+                FollowerInfo follower, List<LogEntryProto> entries, TermIndex previous, long callId) {
+            return state.newAppendEntriesRequestProto(follower, entries, previous, callId);
+        }
+
+        @Override
+        public void checkHealth(FollowerInfo follower) {
+            state.checkHealth(follower);
+        }
+
+        @Override
+        public boolean onFollowerTerm(FollowerInfo follower, long followerTerm) {
+            return state.onFollowerTerm(follower, followerTerm);
+        }
+
+        @Override
+        public void onFollowerCommitIndex(FollowerInfo follower, long commitIndex) {
+            state.onFollowerCommitIndex(follower, commitIndex);
+        }
+
+        @Override
+        public void onFollowerSuccessAppendEntries(FollowerInfo follower) {
+            state.onFollowerSuccessAppendEntries(follower);
+        }
+
+        @Override
+        public boolean isFollowerBootstrapping(FollowerInfo follower) {
+            return state.isFollowerBootstrapping(follower);
+        }
+
+        @Override
+        public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
+            state.onAppendEntriesReply(appender, reply);
+            proof.answered(appender, reply);
+        }
+    }
+}
