@@ -19,6 +19,7 @@
     <module>client-lib</module>
     <module>maven-plugin</module>
     <module>policy</module>
+    <module>engine</module>
     <module>space-server</module>
     <module>lookup-tracker</module>
     <module>child</module>
@@ -83,6 +84,7 @@
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-maven-plugin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-policy</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-space</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-tracker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-child</artifactId><version>${project.version}</version></dependency>

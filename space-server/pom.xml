@@ -7,10 +7,11 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>gridspace-space</artifactId>
-  <description>The space: engine, sessions, service, command log, network server, Jini export</description>
+  <description>A space at work: service, replicated log, network server, Jini export</description>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-engine</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>

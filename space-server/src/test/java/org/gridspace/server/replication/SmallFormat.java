@@ -2,7 +2,6 @@ package org.gridspace.server.replication;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.gridspace.server.engine.Asked;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.replication.disk.CommandFormat;
 import org.gridspace.wire.Request;
@@ -11,10 +10,11 @@ import org.gridspace.wire.Request;
 final class SmallFormat implements CommandFormat {
     @Override
     public byte[] encode(Command command, int level) {
-        byte[] fields =
-                Asked.in(command) instanceof Request.Write write ? write.entry().fields() : new byte[0];
+        byte[] fields = command instanceof Command.OfSession asked && asked.request() instanceof Request.Write write
+                ? write.entry().fields()
+                : new byte[0];
         return ByteBuffer.allocate(9 + fields.length)
-                .put((byte) (Asked.in(command) instanceof Request.Write ? 1 : 0))
+                .put((byte) (command instanceof Command.OfSession ? 1 : 0))
                 .putLong(command.session())
                 .put(fields)
                 .array();

@@ -8,7 +8,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.entry.EntryType;
-import org.gridspace.server.engine.Asked;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
@@ -311,7 +310,9 @@ class ServiceTermTest {
         assertThat(port.last()).isInstanceOf(Reply.TypeDefined.class);
         log.commit();
         assertThat(port.last()).isInstanceOf(Reply.Refused.class);
-        assertThat(log.commands).noneMatch(command -> Asked.in(command) instanceof Request.Write);
+        assertThat(log.commands)
+                .noneMatch(command ->
+                        command instanceof Command.OfSession asked && asked.request() instanceof Request.Write);
     }
 
     @Test

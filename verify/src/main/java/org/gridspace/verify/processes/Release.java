@@ -46,7 +46,7 @@ public record Release(List<String> java, String classPath, int level) {
     /** What its own classes say; the first release has no levels. */
     private static int level(Path lib) {
         List<URL> jars = new ArrayList<>();
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(lib, "gridspace-space-*.jar")) {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(lib, "gridspace-{engine,space}-*.jar")) {
             for (Path jar : found) {
                 jars.add(jar.toUri().toURL());
             }
