@@ -36,12 +36,13 @@ import org.jspecify.annotations.Nullable;
 public final class ReleaseRun {
     private static final List<Line> IN_MEMORY = Stream.concat(
                     calls("", Operation.values()),
-                    Stream.of(new Line("trivial task, from submit to get", Order.of("localTasks"))))
+                    Stream.of(new Line("trivial task, from submit to get", Order.of("localTasks"), 4)))
             .toList();
     private static final List<Line> KEPT =
             calls(", kept on disk", Operation.WRITE, Operation.TAKE).toList();
 
     private final Path other;
+    private final String only;
     private final int pairs;
     private final Effort effort;
     private final PrintWriter out;
@@ -62,8 +63,12 @@ public final class ReleaseRun {
         public static final Effort QUICK = new Effort(800, 800, 1);
     }
 
-    /** A line of the table, and what clients do for it. */
-    private record Line(String text, Order order) {}
+    /**
+     * A line of the table, and what clients do for it.
+     *
+     * @param warming how many times the usual calls it takes until the compilers are done with it, in a full run
+     */
+    private record Line(String text, Order order, int warming) {}
 
     /** One of the two in a pair of runs. */
     private record Side(Seat seat, ClientProcess client) {}
@@ -72,11 +77,13 @@ public final class ReleaseRun {
      * Nothing is started yet.
      *
      * @param other the unpacked archive of another release
+     * @param only what a line of the table must contain to be measured
      * @param out gets the table
      * @param progress told what happens, a line each
      */
-    public ReleaseRun(Path other, int pairs, Effort effort, PrintWriter out, Consumer<String> progress) {
+    public ReleaseRun(Path other, String only, int pairs, Effort effort, PrintWriter out, Consumer<String> progress) {
         this.other = other;
+        this.only = only;
         this.pairs = pairs;
         this.effort = effort;
         this.out = out;
@@ -97,7 +104,20 @@ public final class ReleaseRun {
         return ReleaseTable.print(out, results);
     }
 
-    private void compare(List<Line> lines, @Nullable Path data) throws IOException, InterruptedException, Unavailable {
+    /** Whether any line of the table contains that text. */
+    public static boolean hasLine(String text) {
+        return !having(text, IN_MEMORY).isEmpty() || !having(text, KEPT).isEmpty();
+    }
+
+    private static List<Line> having(String text, List<Line> lines) {
+        return lines.stream().filter(line -> line.text().contains(text)).toList();
+    }
+
+    private void compare(List<Line> all, @Nullable Path data) throws IOException, InterruptedException, Unavailable {
+        List<Line> lines = having(only, all);
+        if (lines.isEmpty()) {
+            return;
+        }
         String ownImage = System.getProperty(SandboxImage.PROPERTY, "");
         try (Seat now = seat(PeerName.GRIDSPACE, JavaCommand.ownClassPath(), ownImage, data);
                 Seat then = seat(
@@ -108,7 +128,7 @@ public final class ReleaseRun {
             List<Side> sides = new ArrayList<>(List.of(new Side(now, now.client()), new Side(then, then.client())));
             for (Line line : lines) {
                 for (Side side : sides) {
-                    side.client().run(line.order().with("times", effort.warmCalls()));
+                    side.client().run(line.order().with("times", warmCalls(line)));
                 }
             }
             Map<String, Map<PeerName, Double>> millis = new LinkedHashMap<>();
@@ -130,6 +150,10 @@ public final class ReleaseRun {
         }
     }
 
+    private long warmCalls(Line line) {
+        return (long) effort.warmCalls() * (effort.equals(Effort.FULL) ? line.warming() : 1);
+    }
+
     private static Seat seat(PeerName name, List<String> jars, String image, @Nullable Path data)
             throws IOException, InterruptedException {
         return new ReleasePeer(name, jars, image, data == null ? null : data.resolve(name.name())).start();
@@ -143,6 +167,6 @@ public final class ReleaseRun {
 
     private static Stream<Line> calls(String where, Operation... operations) {
         return Stream.of(operations)
-                .map(each -> new Line(each.text() + where, Order.of("calls").with("operation", each.ordinal())));
+                .map(each -> new Line(each.text() + where, Order.of("calls").with("operation", each.ordinal()), 1));
     }
 }

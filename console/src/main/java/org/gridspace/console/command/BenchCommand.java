@@ -86,6 +86,12 @@ public final class BenchCommand extends GridCommand implements WithFooter {
             })
     private @Nullable Path against;
 
+    @Option(
+            names = "--only",
+            paramLabel = "TEXT",
+            description = "With --against: only the operations whose names contain this, such as task.")
+    private String only = "";
+
     @Option(names = "--check", description = "End with 1 unless everything that was to be reached was.")
     private boolean check;
 
@@ -101,6 +107,9 @@ public final class BenchCommand extends GridCommand implements WithFooter {
         }
         if (against != null) {
             return code(compareWith(against, times));
+        }
+        if (!only.isEmpty()) {
+            throw Misuse.of("--only goes with --against; name rows without an option");
         }
         requireWritable(json);
         Scale scale = quick ? Scale.quick(times, maxEntries) : Scale.full(times, maxEntries);
@@ -119,7 +128,11 @@ public final class BenchCommand extends GridCommand implements WithFooter {
 
     private boolean compareWith(Path release, int pairs) throws IOException, InterruptedException {
         if (!rows.isEmpty() || !without.isEmpty() || json != null) {
-            throw Misuse.of("--against has operations of its own, and goes with --quick, --rounds and --check only");
+            throw Misuse.of(
+                    "--against has operations of its own, and goes with --only, --quick, --rounds and --check only");
+        }
+        if (!ReleaseRun.hasLine(only)) {
+            throw Misuse.of("--only " + only + ": no operation has that in its name");
         }
         Effort effort = quick ? Effort.QUICK : Effort.FULL;
         if (!OtherRelease.isThere(release)) {
@@ -127,7 +140,7 @@ public final class BenchCommand extends GridCommand implements WithFooter {
                     "--against " + release + ": there's no lib with Gridspace's jars in it, and it's no archive");
         }
         try (OtherRelease other = OtherRelease.open(release)) {
-            return new ReleaseRun(other.folder(), pairs, effort, out(), this::progress).run();
+            return new ReleaseRun(other.folder(), only, pairs, effort, out(), this::progress).run();
         }
     }
 

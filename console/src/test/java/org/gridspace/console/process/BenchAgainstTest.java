@@ -35,6 +35,14 @@ class BenchAgainstTest {
     }
 
     @Test
+    void bench_onlyWhatNoOperationIsCalled_isRefused() throws Exception {
+        try (Launched run = Launched.gridspaceIn(folder, List.of(), "bench", "--against", ".", "--only", "sleep")) {
+            assertThat(run.awaitExit(Duration.ofMinutes(1))).isEqualTo(2);
+            assertThat(run.err()).singleElement().asString().contains("no operation has that");
+        }
+    }
+
+    @Test
     void bench_againstAFolderWithoutARelease_isRefused() throws Exception {
         try (Launched run = bench(folder)) {
             assertThat(run.awaitExit(Duration.ofMinutes(1))).isEqualTo(2);
