@@ -36,6 +36,7 @@ class WireFormatTest {
     private static Class<?>[] messages(Class<?> root) {
         return Stream.of(root.getPermittedSubclasses())
                 .flatMap(kind -> kind.isRecord() ? Stream.of(kind) : Stream.of(messages(kind)))
+                .distinct()
                 .toArray(Class<?>[]::new);
     }
 
