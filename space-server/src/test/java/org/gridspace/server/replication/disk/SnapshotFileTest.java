@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
-import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.service.Engines;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A snapshot becomes an engine while it's checked. */
 class SnapshotFileTest {
     private static final ImageReader ENGINES = Engines.standard(Polling.DEFAULT)::restore;
+    private static final Path GOLDEN = Path.of("../engine/src/test/resources/org/gridspace/server/engine/image-2.txt");
 
     @TempDir
     private Path folder;
@@ -30,9 +28,7 @@ class SnapshotFileTest {
 
     @BeforeEach
     void write() throws IOException {
-        try (InputStream hex = SpaceEngine.class.getResourceAsStream("image-2.txt")) {
-            image = HexFormat.of().parseHex(new String(hex.readAllBytes(), StandardCharsets.UTF_8).replace("\n", ""));
-        }
+        image = HexFormat.of().parseHex(Files.readString(GOLDEN).replace("\n", ""));
         snapshot = SnapshotFile.write(folder, 1, 7, out -> out.write(image));
     }
 
