@@ -40,7 +40,7 @@ final class Candidacy {
         this.leader = leader;
     }
 
-    /** A replica that votes alone, and has just been opened, needn't wait to hear of a leader. */
+    /** A replica that votes alone, and has just been opened again, needn't wait to hear of a leader. */
     static void standAlone(RaftHost host, HostedGroup group) throws IOException {
         new Candidacy(host, group, group.division().getPeer()).standOrWait();
     }

@@ -118,8 +118,9 @@ final class HostedGroup implements RatisLog.Group {
 
     private synchronized void openHere() {
         try {
+            boolean isBack = found != null;
             host.openGroup(this);
-            if (isAlone()) {
+            if (isBack && isAlone()) {
                 Candidacy.standAlone(host, this);
             }
         } catch (IOException | RuntimeException e) {
