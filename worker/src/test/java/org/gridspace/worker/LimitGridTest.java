@@ -36,7 +36,7 @@ class LimitGridTest {
                 permission org.gridspace.policy.ResourcePermission "metaspace", "24m";
                 permission org.gridspace.policy.ResourcePermission "native-memory", "128m";
                 permission org.gridspace.policy.ResourcePermission "wall-time", "10s";
-                permission org.gridspace.policy.ResourcePermission "cpu-time", "2s";
+                permission org.gridspace.policy.ResourcePermission "cpu-time", "4s";
                 permission org.gridspace.policy.ResourcePermission "threads", "20";
                 permission org.gridspace.policy.ResourcePermission "result", "100k";
                 permission org.gridspace.policy.ResourcePermission "output", "64k";
