@@ -43,6 +43,7 @@
     <!-- libraries -->
     <axe-core.version>4.11.1</axe-core.version>
     <asm.version>9.11.1</asm.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <commons-pool2.version>2.13.1</commons-pool2.version>
     <ecj.version>3.47.0</ecj.version>
     <fastutil.version>8.5.18</fastutil.version>
@@ -101,6 +102,12 @@
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId><version>${commons-pool2.version}</version></dependency>
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions> <!-- annotations only -->
+      </dependency>
       <dependency><groupId>it.unimi.dsi</groupId><artifactId>fastutil-core</artifactId><version>${fastutil.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>

@@ -18,6 +18,7 @@
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-child</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId></dependency>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-space</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-tracker</artifactId><scope>test</scope></dependency>

@@ -27,6 +27,7 @@ final class WorkerClassPath {
         "org.gridspace.policy.PolicyProblem",
         "net.jini.core.entry.Entry",
         "org.apache.commons.pool2.ObjectPool",
+        "com.github.benmanes.caffeine.cache.AsyncCache",
     };
 
     /** Libraries that the client has inside when it is a jar, and beside it when it's a folder of classes. */

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import org.gridspace.job.OfferedJava;
 import org.gridspace.job.OwnerSecret;
-import org.gridspace.job.ResultEntry;
-import org.gridspace.job.ResultProof;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.worker.sandbox.SandboxLevel;
@@ -84,6 +82,11 @@ final class Admission {
         return new Admission(meets(level), strangers, config.alone(), secret);
     }
 
+    /** For a program that runs its tasks itself: whatever they demand, there's nobody to keep them from. */
+    static Admission ofAll() {
+        return new Admission(SandboxDemand.FULL, true, true, null);
+    }
+
     /** A program's own worker sees that program's files: there nobody else has any business. */
     private static boolean areStrangersTaken(SandboxLevel level, WorkerConfig config, @Nullable OwnerSecret secret) {
         return !(config.alone() && secret != null) && (level == SandboxLevel.FULL || config.sandbox() != null);
@@ -146,13 +149,6 @@ final class Admission {
         return isOwn(task) ? secret : null;
     }
 
-    /** Proves to the task's master that its own user's worker says so, if it is that. */
-    void prove(ResultEntry result, TaskEntry task) {
-        if (secret != null && isOwn(task)) {
-            ResultProof.add(secret, result);
-        }
-    }
-
     /** Proves a task that this worker writes for another one, if that was proven itself: it is as much this user's as that. */
     void prove(TaskEntry task, TaskEntry parent) {
         if (isOwn(parent) && secret != null) {
@@ -170,7 +166,7 @@ final class Admission {
             return Optional.of(
                     "the task demands the sandbox level " + task.sandbox + ", and came to one of level " + level);
         }
-        if (!strangers && (secret == null || !secret.isProvenBy(task))) {
+        if (!strangers && !isOwn(task)) {
             return Optional.of(
                     isAlone
                             ? "this grid is a program's own, and takes its user's tasks only"

@@ -1,13 +1,22 @@
 package org.gridspace.worker;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
+import org.apache.commons.pool2.BaseKeyedPooledObjectFactory;
+import org.apache.commons.pool2.PooledObject;
+import org.apache.commons.pool2.impl.DefaultPooledObject;
+import org.apache.commons.pool2.impl.GenericKeyedObjectPool;
+import org.apache.commons.pool2.impl.GenericKeyedObjectPoolConfig;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.job.OwnerSecret;
+import org.gridspace.vocabulary.heap.HeapReading;
+import org.gridspace.wire.Reply;
 import org.gridspace.worker.sandbox.Child;
 import org.gridspace.worker.sandbox.ChildDied;
 import org.gridspace.worker.sandbox.Sandbox;
@@ -16,164 +25,191 @@ import org.jspecify.annotations.Nullable;
 /**
  * Children bound to jobs, kept while their jobs go on: each has the code of one jar and serves tasks of that job with that
  * code only. A few more than tasks may run, so that jobs whose tasks alternate in the space don't take each other's
- * children away with every task, as far as there's memory for them; the one that idled longest makes room. Thread-safe.
+ * children away with every task, as far as there's memory for them; those that idled longest make room. Thread-safe.
  */
-final class ChildRack implements AutoCloseable {
+final class ChildRack implements Runners {
     /** How many children there may be beyond the tasks that may run, where memory allows. */
     static final int SPARE = 3;
 
-    private static final long IDLE_NANOS = 30_000_000_000L;
+    private static final Logger LOG = System.getLogger(ChildRack.class.getName());
+    private static final Duration IDLE = Duration.ofSeconds(30);
 
-    private final int most;
+    private final Sandbox usual;
     private final IntSupplier places;
-    private final Set<JobChild> idle = new LinkedHashSet<>(); // guarded by this; longest idle first
-    private int count; // guarded by this: idle and busy
-    private boolean closed; // guarded by this
+    private final CodeCache code = new CodeCache();
+    private final StretchCache stretches = StretchCache.ofHeap();
+    private final InputCache inputs;
+    private final GenericKeyedObjectPool<Binding, JobChild> pool;
 
-    /** A child and what it is bound to. The time is confined to the rack. */
-    static final class JobChild {
-        private final JobRun job;
-        private final String code;
+    /**
+     * What the tasks of one child have in common.
+     *
+     * @param owner this worker's user's, if he has written them
+     */
+    private record Binding(
+            JobRun job,
+            String code,
+            SpaceClient client,
+            ChildJava java,
+            @Nullable OwnerSecret owner) {}
+
+    /** A child, and the files that it reads. */
+    private static final class JobChild {
         private final Child child;
         private final ProgramFiles program;
-        private long idleSinceNanos;
+        private volatile boolean isUsed;
 
-        JobChild(JobRun job, String code, Child child, ProgramFiles program) {
-            this.job = job;
-            this.code = code;
+        JobChild(Child child, ProgramFiles program) {
             this.child = child;
             this.program = program;
-        }
-
-        private void close() {
-            child.close();
-            program.close();
-        }
-
-        Child child() {
-            return child;
         }
     }
 
     /**
      * None yet.
      *
-     * @param sandbox the usual one, which says for how many there's memory
+     * @param usual the sandbox that says for how many there's memory
      * @param places how many tasks may run now
+     * @param threads may be kept waiting
      */
-    ChildRack(Sandbox sandbox, IntSupplier places) {
-        this.most = sandbox.children();
+    ChildRack(Sandbox usual, IntSupplier places, Executor threads) {
+        this.usual = usual;
         this.places = places;
+        this.inputs = InputCache.in(usual.inputs(), threads);
+        var config = new GenericKeyedObjectPoolConfig<JobChild>();
+        config.setMaxTotalPerKey(-1); // nobody waits here: the sandbox counts
+        config.setMaxIdlePerKey(-1);
+        config.setTestOnBorrow(true);
+        config.setTestOnReturn(true);
+        config.setTestWhileIdle(true);
+        config.setMinEvictableIdleDuration(IDLE);
+        config.setNumTestsPerEvictionRun(-1);
+        config.setJmxEnabled(false);
+        this.pool = new GenericKeyedObjectPool<>(new Binder(), config);
     }
 
-    /** An idle child of that job with that code, if there is one. */
-    synchronized @Nullable JobChild borrowBound(JobRun job, String code) {
-        for (JobChild candidate : idle) {
-            if (candidate.job == job && candidate.code.equals(code) && candidate.child.isAlive()) {
-                idle.remove(candidate);
-                return candidate;
-            }
-        }
-        return null;
-    }
-
-    /**
-     * A blank child, given its code.
-     *
-     * @param program the class path of the job's program, which is given back with the child's end
-     * @param sandbox where it comes from
-     * @throws IOException if none can be started
-     * @throws ChildDied if it doesn't take the code
-     */
-    JobChild borrowNew(JobRun job, String code, byte[] jar, ProgramFiles program, Sandbox sandbox)
-            throws IOException, InterruptedException, ChildDied {
-        JobChild evicted = null;
-        synchronized (this) {
-            if (closed) {
-                throw new IOException("the worker ends");
-            }
-            if (count >= Math.min(places.getAsInt() + SPARE, most) && !idle.isEmpty()) {
-                evicted = idle.iterator().next();
-                idle.remove(evicted);
-                count--;
-            }
-            count++;
-        }
-        if (evicted != null) {
-            evicted.close();
-        }
-        Child child = null;
-        boolean loaded = false;
+    @Override
+    public Loan borrow(HeldTask task, SpaceClient client, JobRun job)
+            throws InterruptedException, IOException, ChildDied, CodeCache.CodeMissing {
+        OwnerSecret owner = task.owner();
+        var binding = new Binding(job, String.valueOf(task.entry().code), client, task.java(), owner);
+        JobChild bound;
         try {
-            child = sandbox.borrow();
-            child.load(
-                    code,
-                    jar,
-                    program.paths().stream().map(sandbox::seenByChild).toList());
-            loaded = true;
-            return new JobChild(job, code, child, program);
-        } finally {
-            if (!loaded) {
-                if (child != null) {
-                    child.close();
+            bound = pool.borrowObject(binding);
+        } catch (InterruptedException | IOException | ChildDied | CodeCache.CodeMissing e) {
+            throw e;
+        } catch (Exception e) { // borrowObject declares it
+            if (e instanceof RuntimeException unforeseen && !pool.isClosed()) {
+                throw unforeseen;
+            }
+            throw new IOException("the worker ends", e);
+        }
+        return new Loan(bound.child, () -> {
+            bound.isUsed = true;
+            pool.returnObject(binding, bound);
+        });
+    }
+
+    /** Gives blank children their code. */
+    private final class Binder extends BaseKeyedPooledObjectFactory<Binding, JobChild> {
+        /** A blank child may die by itself once. */
+        @Override
+        public JobChild create(Binding binding)
+                throws InterruptedException, IOException, ChildDied, CodeCache.CodeMissing {
+            Sandbox sandbox = binding.java.sandbox();
+            byte[] jar = code.jar(binding.client, binding.job.id(), binding.code);
+            try {
+                return load(binding, jar, sandbox);
+            } catch (ChildDied e) {
+                if (e.limit().isPresent()) {
+                    throw e;
                 }
-                forget();
+                LOG.log(Level.WARNING, "A new child died before its first task, trying another one: " + e.toString());
+                return load(binding, jar, sandbox);
             }
+        }
+
+        private JobChild load(Binding binding, byte[] jar, Sandbox sandbox)
+                throws InterruptedException, IOException, ChildDied, CodeCache.CodeMissing {
+            ProgramFiles program = ProgramFiles.borrow(jar, binding.owner, inputs, binding.client.pieces());
+            Child child = null;
+            boolean isLoaded = false;
+            try {
+                if (size() > Math.min(places.getAsInt() + SPARE, usual.children())) { // this one counts already
+                    pool.clearOldest();
+                }
+                child = sandbox.borrow();
+                child.load(
+                        binding.code,
+                        jar,
+                        program.paths().stream().map(sandbox::seenByChild).toList());
+                isLoaded = true;
+                return new JobChild(child, program);
+            } finally {
+                if (!isLoaded) {
+                    close(child, program);
+                }
+            }
+        }
+
+        @Override
+        public PooledObject<JobChild> wrap(JobChild child) {
+            return new DefaultPooledObject<>(child);
+        }
+
+        /** Why a new one is of no use is for its first task to find out, and to tell. */
+        @Override
+        public boolean validateObject(Binding binding, PooledObject<JobChild> pooled) {
+            JobChild bound = pooled.getObject();
+            return !bound.isUsed || bound.child.isAlive() && !binding.job.isOver();
+        }
+
+        @Override
+        public void destroyObject(Binding binding, PooledObject<JobChild> pooled) {
+            close(pooled.getObject().child, pooled.getObject().program);
+        }
+
+        private void close(@Nullable Child child, ProgramFiles program) {
+            if (child != null) {
+                child.close();
+            }
+            program.close();
         }
     }
 
-    private synchronized void forget() {
-        count--;
+    @Override
+    public Inputs inputs(SpaceClient client, UUID job) {
+        return new TaskInputs(inputs, usual::seenByChild, client, job);
     }
 
-    /** The task has ended; the child waits for the next one of its job, or ends if it's no longer of use. */
-    void giveBack(JobChild borrowed) {
-        synchronized (this) {
-            if (borrowed.child.isAlive() && !borrowed.job.isOver() && !closed) {
-                borrowed.idleSinceNanos = System.nanoTime();
-                idle.add(borrowed);
-                return;
-            }
-            count--;
-        }
-        borrowed.close();
+    @Override
+    public CompletableFuture<Reply> read(SpaceClient client, HeapReading reading) {
+        return stretches.read(client.address().spaceId(), reading, client::readHeap);
     }
 
-    /** Ends the idle children of a job that is over; its busy ones end when they come back. */
-    void end(JobRun job) {
-        endIf(candidate -> candidate.job == job);
+    /** Ends its idle children; the busy ones end when they come back. */
+    @Override
+    public void end(JobRun job) {
+        pool.getKeys().stream().filter(binding -> binding.job == job).forEach(pool::clear);
     }
 
     /** Ends children that had nothing to do for half a minute, or died. */
-    void tidy(long now) {
-        endIf(candidate -> now - candidate.idleSinceNanos > IDLE_NANOS || !candidate.child.isAlive());
-    }
-
-    private void endIf(Predicate<JobChild> condition) {
-        List<JobChild> ending = new ArrayList<>();
-        synchronized (this) {
-            for (Iterator<JobChild> each = idle.iterator(); each.hasNext(); ) {
-                JobChild candidate = each.next();
-                if (condition.test(candidate)) {
-                    each.remove();
-                    count--;
-                    ending.add(candidate);
-                }
-            }
+    @Override
+    public void tidy() {
+        try {
+            pool.evict();
+        } catch (Exception e) { // evict declares it
+            LOG.log(pool.isClosed() ? Level.DEBUG : Level.WARNING, "Idle children stay for now", e);
         }
-        ending.forEach(JobChild::close);
     }
 
-    synchronized int size() {
-        return count;
+    /** How many there are, idle and busy. */
+    int size() {
+        return pool.getNumActive() + pool.getNumIdle();
     }
 
-    /** Ends the idle children; no new ones are bound. */
     @Override
     public void close() {
-        synchronized (this) {
-            closed = true;
-        }
-        endIf(candidate -> true);
+        pool.close();
     }
 }

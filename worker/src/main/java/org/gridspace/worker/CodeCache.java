@@ -1,12 +1,13 @@
 package org.gridspace.worker;
 
+import com.github.benmanes.caffeine.cache.AsyncCache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.ByteArrayOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +17,7 @@ import org.gridspace.job.CodeEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Jars by their SHA-256, fetched from the space in pieces and never looked into. Keeps the ones used last, up to
+ * Jars by their SHA-256, fetched from the space in pieces and never looked into. Keeps the ones wanted most, up to
  * {@value #MAX_BYTES} bytes. Thread-safe; slots that need the same jar at the same time fetch it once.
  */
 final class CodeCache {
@@ -24,7 +25,11 @@ final class CodeCache {
     private static final long TIMEOUT_MILLIS = 60_000;
     private static final long LARGEST_JAR = (long) CodeEntry.MAX_PIECES * CodeEntry.PIECE_BYTES;
 
-    private final Map<String, CompletableFuture<byte[]>> jars = new LinkedHashMap<>(16, 0.75f, true); // guarded by this
+    private final AsyncCache<String, byte[]> jars = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumWeight(MAX_BYTES)
+            .weigher((String sha256, byte[] jar) -> jar.length)
+            .buildAsync();
 
     /** The jar isn't in the space, or isn't what its name says. */
     static final class CodeMissing extends Exception {
@@ -41,65 +46,29 @@ final class CodeCache {
 
     /** The jar, from here or from the space, at the cost of some round trips. */
     byte[] jar(SpaceClient client, UUID job, String sha256) throws CodeMissing, InterruptedException {
-        CompletableFuture<byte[]> promise = new CompletableFuture<>();
-        CompletableFuture<byte[]> known;
-        synchronized (this) {
-            known = jars.putIfAbsent(sha256, promise);
-        }
-        if (known == null) {
-            fetchInto(promise, client, job, sha256);
-            known = promise;
-        }
         try {
-            return known.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            while (true) {
+                var promise = new CompletableFuture<byte[]>();
+                CompletableFuture<byte[]> known = jars.asMap().putIfAbsent(sha256, promise);
+                if (known == null) {
+                    try {
+                        promise.complete(fetch(client, job, sha256));
+                        return promise.join();
+                    } finally {
+                        promise.cancel(false); // if it has failed: the cache forgets it
+                    }
+                }
+                try {
+                    return known.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+                } catch (CancellationException e) { // another job may have it
+                    jars.asMap().remove(sha256, known);
+                }
+            }
         } catch (TimeoutException e) {
             throw new CodeMissing("the jar " + sha256 + " did not come in time", e);
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new CodeMissing(String.valueOf(cause.getMessage()), cause);
+        } catch (ExecutionException | RuntimeException e) {
+            throw new CodeMissing("the jar " + sha256 + ": " + e, e);
         }
-    }
-
-    private void fetchInto(CompletableFuture<byte[]> promise, SpaceClient client, UUID job, String sha256)
-            throws InterruptedException {
-        try {
-            promise.complete(fetch(client, job, sha256));
-            trim();
-        } catch (CodeMissing | ExecutionException | TimeoutException | RuntimeException e) {
-            promise.completeExceptionally(
-                    e instanceof CodeMissing ? e : new CodeMissing("the jar " + sha256 + ": " + e, e));
-        } finally {
-            if (!promise.isDone()) {
-                promise.completeExceptionally(new CodeMissing("the worker ends"));
-            }
-            if (promise.isCompletedExceptionally()) {
-                remove(sha256);
-            }
-        }
-    }
-
-    private synchronized void remove(String sha256) {
-        jars.remove(sha256);
-    }
-
-    private synchronized void trim() {
-        long bytes = 0;
-        for (CompletableFuture<byte[]> jar : jars.values()) {
-            bytes += sizeOf(jar);
-        }
-        var oldestFirst = jars.values().iterator();
-        while (bytes > MAX_BYTES && oldestFirst.hasNext()) {
-            CompletableFuture<byte[]> jar = oldestFirst.next();
-            if (jar.isDone() && jars.size() > 1) {
-                bytes -= sizeOf(jar);
-                oldestFirst.remove();
-            }
-        }
-    }
-
-    private static int sizeOf(CompletableFuture<byte[]> jar) {
-        byte[] bytes = jar.isDone() && !jar.isCompletedExceptionally() ? jar.join() : null;
-        return bytes == null ? 0 : bytes.length;
     }
 
     private static byte[] fetch(SpaceClient client, UUID job, String sha256)

@@ -12,11 +12,12 @@ import org.gridspace.client.StandingLock;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OutputEntry;
+import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.task.SubtaskResult;
 import org.gridspace.vocabulary.Moment;
-import org.gridspace.worker.sandbox.Child;
+import org.gridspace.worker.sandbox.TaskRunner;
 import org.jspecify.annotations.Nullable;
 
 /** A task that this worker took, until its hold is committed, released or lost. Thread-safe. */
@@ -38,7 +39,9 @@ final class HeldTask {
     private final TaskEntry entry;
     private final ChildJava java;
     private final long takenAtNanos = System.nanoTime();
-    private @Nullable Child child; // guarded by this, as all below
+    private @Nullable OwnerSecret owner; // confined to its slot, as the next one
+    private boolean isProofChecked;
+    private @Nullable TaskRunner child; // guarded by this, as all below
     private @Nullable Printout printout;
     private @Nullable Stop stop;
     private @Nullable PendingMatch<ControlEntry> watch;
@@ -75,6 +78,16 @@ final class HeldTask {
         return java;
     }
 
+    /** The secret of this worker's user, if he has written the task. Asked by its slot, which so checks the proof once. */
+    @Nullable
+    OwnerSecret owner() {
+        if (!isProofChecked) {
+            owner = java.admission().ownerOf(entry);
+            isProofChecked = true;
+        }
+        return owner;
+    }
+
     /** Whether it needs more than every worker has. */
     boolean isLater() {
         return held.entry() instanceof LaterTaskEntry;
@@ -96,7 +109,7 @@ final class HeldTask {
     }
 
     /** The task is about to run in that child, which dies if the task is stopped. False if it is stopped already. */
-    synchronized boolean begin(Child in) {
+    synchronized boolean begin(TaskRunner in) {
         if (stop != null) {
             return false;
         }
@@ -144,7 +157,7 @@ final class HeldTask {
 
     /** Stops it for the first reason that comes; kills its child if it runs. */
     void stop(Stop why) {
-        Child victim;
+        TaskRunner victim;
         synchronized (this) {
             if (stop != null || finished) {
                 return;

@@ -3,29 +3,27 @@ package org.gridspace.worker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
-import java.util.function.UnaryOperator;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.OutputEntry;
+import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.ResultEntry.Kind;
+import org.gridspace.job.ResultProof;
 import org.gridspace.job.TaskEntry;
-import org.gridspace.worker.ChildRack.JobChild;
 import org.gridspace.worker.sandbox.ChildDied;
-import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.TaskReply;
+import org.gridspace.worker.sandbox.TaskRunner;
 import org.jspecify.annotations.Nullable;
 
 /** One of the places where a worker runs tasks, one after the other, on a thread of its own. */
 final class Slot implements Runnable {
     private static final Logger LOG = System.getLogger(Slot.class.getName());
-    private static final int CHILD_ATTEMPTS = 2;
     private static final long NO_CHILD_PAUSE_MILLIS = 5_000;
     private static final long REFUSAL_LEASE_MILLIS = 60_000;
 
@@ -35,7 +33,6 @@ final class Slot implements Runnable {
      * What a worker's slots share.
      *
      * @param worker the worker's name, for results
-     * @param seenByChild what children call an input
      * @param standstills lets others run while tasks wait
      * @param commits ends tasks
      * @param answers writes answers to tasks' requests, and may be kept waiting
@@ -44,11 +41,7 @@ final class Slot implements Runnable {
     record Shared(
             String worker,
             TaskLine line,
-            ChildRack rack,
-            CodeCache code,
-            InputCache inputs,
-            StretchCache stretches,
-            UnaryOperator<Path> seenByChild,
+            Runners runners,
             OutputLog log,
             Tally tally,
             Standstills standstills,
@@ -121,9 +114,9 @@ final class Slot implements Runnable {
     }
 
     private void run(HeldTask task, SpaceClient client, JobRun job) throws InterruptedException {
-        JobChild child;
+        Runners.Loan loan;
         try {
-            child = child(task, client, job);
+            loan = shared.runners().borrow(task, client, job);
         } catch (CodeCache.CodeMissing e) {
             finish(
                     task,
@@ -142,59 +135,24 @@ final class Slot implements Runnable {
             return;
         }
         try {
-            if (task.begin(child.child())) {
-                runIn(child, task, client, job);
+            if (task.begin(loan.runner())) {
+                runIn(loan.runner(), task, client, job);
             } else {
                 dispose(task);
             }
         } finally {
-            shared.rack().giveBack(child);
+            loan.giveBack().run();
             job.use();
         }
     }
 
-    /** A child with the task's code: an idle one of its job, or a new one. A blank child may die by itself once. */
-    private JobChild child(HeldTask task, SpaceClient client, JobRun job)
-            throws InterruptedException, IOException, ChildDied, CodeCache.CodeMissing {
-        String code = String.valueOf(task.entry().code);
-        JobChild bound = shared.rack().borrowBound(job, code);
-        if (bound != null) {
-            return bound;
-        }
-        Sandbox sandbox = task.java().sandbox();
-        byte[] jar = shared.code().jar(client, job.id(), code);
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return newChild(task, client, job, jar, sandbox);
-            } catch (ChildDied e) {
-                if (attempt == CHILD_ATTEMPTS || e.limit().isPresent()) {
-                    throw e;
-                }
-                LOG.log(Level.WARNING, "A new child died before its first task, trying another one: " + e.toString());
-            }
-        }
-    }
-
-    private JobChild newChild(HeldTask task, SpaceClient client, JobRun job, byte[] jar, Sandbox sandbox)
-            throws InterruptedException, IOException, ChildDied, CodeCache.CodeMissing {
-        ProgramFiles program = ProgramFiles.borrow(
-                jar, task.java().admission().ownerOf(task.entry()), shared.inputs(), client.pieces());
-        boolean isLent = false;
-        try {
-            JobChild child = shared.rack().borrowNew(job, String.valueOf(task.entry().code), jar, program, sandbox);
-            isLent = true;
-            return child;
-        } finally {
-            if (!isLent) {
-                program.close();
-            }
-        }
-    }
-
-    private void runIn(JobChild child, HeldTask task, SpaceClient client, JobRun job) throws InterruptedException {
+    private void runIn(TaskRunner child, HeldTask task, SpaceClient client, JobRun job) throws InterruptedException {
         ResultEntry result = resultIn(child, task, client, job);
         if (task.end() == null) {
-            task.java().admission().prove(result, task.entry());
+            OwnerSecret owner = task.owner();
+            if (owner != null) { // its master is to know that a worker of its own user's says so
+                ResultProof.add(owner, result);
+            }
             finish(task, result, job.resultLeaseMillis());
         } else {
             ResultParts.drop(result, client.pieces(), shared.answers());
@@ -202,18 +160,18 @@ final class Slot implements Runnable {
         }
     }
 
-    private ResultEntry resultIn(JobChild child, HeldTask task, SpaceClient client, JobRun job)
+    private ResultEntry resultIn(TaskRunner child, HeldTask task, SpaceClient client, JobRun job)
             throws InterruptedException {
         byte[] bytes = task.entry().task;
         boolean ended = false;
         try {
             Printout printout = new Printout(task.entry(), shared.worker(), reader(task, client, job));
             task.printsTo(printout);
-            Standstill standstill = shared.standstills().begins(task, child.child());
+            Standstill standstill = shared.standstills().begins(task, child);
             var parts = new ResultParts(client.pieces(), shared.answers(), task.entry().subtask != null);
             try {
                 TaskGateway gateway = gateway(task, client, job, printout, standstill, parts);
-                TaskReply reply = child.child().run(bytes == null ? new byte[0] : bytes, gateway);
+                TaskReply reply = child.run(bytes == null ? new byte[0] : bytes, gateway);
                 ended = true;
                 return results(task).of(reply, parts);
             } finally {
@@ -227,7 +185,7 @@ final class Slot implements Runnable {
             return results(task).failure(Kind.FAILED, "its worker could not handle what it did: " + e);
         } finally {
             if (!ended) {
-                child.child().close(); // the task may go on in there
+                child.close(); // the task may go on in there
             }
         }
     }
@@ -249,9 +207,9 @@ final class Slot implements Runnable {
                 job.id(),
                 number == null ? 0 : number,
                 () -> task.openScope(job.resultLeaseMillis()),
-                reading -> shared.stretches().read(client, reading),
+                reading -> shared.runners().read(client, reading),
                 new Subtasks(task, client, shared.line()),
-                new TaskInputs(shared.inputs(), shared.seenByChild(), client, job.id()),
+                shared.runners().inputs(client, job.id()),
                 parts,
                 printout,
                 standstill,

@@ -9,7 +9,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.gridspace.worker.sandbox.Child;
+import org.gridspace.worker.sandbox.TaskRunner;
 
 /**
  * Finds out which running tasks wait for others, and lets more tasks run as long. Looks only while a task has asked for something that it may have to wait for, or shares objects with others.
@@ -40,7 +40,7 @@ final class Standstills {
     }
 
     /** A task is about to run in that child, until {@link #ends}. */
-    Standstill begins(HeldTask task, Child in) {
+    Standstill begins(HeldTask task, TaskRunner in) {
         var standstill = new Standstill(in::processorNanos, in::isComputing, this::wake, () -> answered(task));
         running.put(task, standstill);
         return standstill;

@@ -53,16 +53,18 @@ final class TaskGateway implements TaskPort {
     private static final Logger LOG = System.getLogger(TaskGateway.class.getName());
     private static final int LENGTH_BYTES = 4;
     private static final int KEPT_BYTES = 1 << 16;
-    private static final long OPENING_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long ANSWERED_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** How often it looks for the space's answer: for 10 s, without those in which this process stands still, as at a breakpoint. */
+    private static final int LOOKS = 200;
 
     private final UUID job;
     private final int number;
     private final Supplier<CompletableFuture<ScopedSession>> opening;
     private final Function<HeapReading, CompletableFuture<Reply>> stretches;
     private final Subtasks subtasks;
-    private final TaskInputs inputs;
+    private final Inputs inputs;
     private final ResultParts result;
     private final Printout printout;
     private final Standstill standstill;
@@ -94,7 +96,7 @@ final class TaskGateway implements TaskPort {
             Supplier<CompletableFuture<ScopedSession>> opening,
             Function<HeapReading, CompletableFuture<Reply>> stretches,
             Subtasks subtasks,
-            TaskInputs inputs,
+            Inputs inputs,
             ResultParts result,
             Printout printout,
             Standstill standstill,
@@ -300,8 +302,7 @@ final class TaskGateway implements TaskPort {
 
     /** What the space says, if it does while the child lives and within some seconds; else null. */
     private <T> @Nullable T await(CompletableFuture<T> future) {
-        long until = System.nanoTime() + OPENING_NANOS;
-        while (isOpen() && System.nanoTime() - until < 0) {
+        for (int look = 0; look < LOOKS && isOpen(); look++) {
             try {
                 return future.get(LOOK_NANOS, TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {

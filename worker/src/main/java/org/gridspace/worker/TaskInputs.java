@@ -17,7 +17,7 @@ import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
 
 /** What one running task has of its job's inputs; they stay until it ends. Thread-safe. */
-final class TaskInputs {
+final class TaskInputs implements Inputs {
     private final InputCache cache;
     private final UnaryOperator<Path> seenByChild;
     private final SpaceClient client;
@@ -33,8 +33,8 @@ final class TaskInputs {
         this.job = job;
     }
 
-    /** Has an input be there, and answers where, later. Never throws: whatever fails is the answer, which the task gets. */
-    CompletableFuture<Reply> open(PieceRequest.OpenInput request) {
+    @Override
+    public CompletableFuture<Reply> open(PieceRequest.OpenInput request) {
         return found(request.input())
                 .<Reply>thenApply(path -> new Reply.InputIs(
                         request.sequence(), seenByChild.apply(path).toString()))
@@ -89,8 +89,8 @@ final class TaskInputs {
         return new InputCache.Wanted(InputEntry.requireName(name), Boolean.TRUE.equals(entry.folder), content);
     }
 
-    /** The task is over. */
-    synchronized void end() {
+    @Override
+    public synchronized void end() {
         over = true;
         borrowed.forEach(InputCache.Loan::end);
         borrowed.clear();

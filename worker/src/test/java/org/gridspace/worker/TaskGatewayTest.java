@@ -158,7 +158,7 @@ class TaskGatewayTest {
                 entry.job,
                 1,
                 () -> held.openScope("job", 60_000),
-                reading -> stretches.read(client, reading),
+                reading -> stretches.read(client.address().spaceId(), reading, client::readHeap),
                 subtasks,
                 inputs,
                 result,

@@ -1,15 +1,13 @@
 package org.gridspace.local.inprocess;
 
 import java.io.IOException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.ForwardingGrid;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.HostedGrid;
 import org.gridspace.server.embedded.EmbeddedSpace;
+import org.gridspace.worker.NearWorker;
 
 /** What {@link Grid#inProcess} starts. Thread-safe. */
 public final class InProcessGrid extends ForwardingGrid {
@@ -19,27 +17,27 @@ public final class InProcessGrid extends ForwardingGrid {
 
     private final EmbeddedSpace space;
     private final HostedGrid grid;
-    private final ThreadWorker worker;
+    private final TaskThreads threads;
+    private final NearWorker worker;
 
-    private InProcessGrid(EmbeddedSpace space, HostedGrid grid, ThreadWorker worker) {
+    private InProcessGrid(EmbeddedSpace space, HostedGrid grid, TaskThreads threads) {
         super(grid);
         this.space = space;
         this.grid = grid;
-        this.worker = worker;
+        this.threads = threads;
+        int slots = Math.max(LEAST_SLOTS, Runtime.getRuntime().availableProcessors());
+        this.worker = NearWorker.start(NAME, space.address(), slots, threads::runnerFor);
     }
 
     /** Starts it. */
     public static InProcessGrid start() {
         EmbeddedSpace space = EmbeddedSpace.start(NAME);
+        var threads = new TaskThreads();
         try {
-            Map<String, ClassLoader> programs = new ConcurrentHashMap<>();
-            HostedGrid grid = HostedGrid.around(space.space(), programs::put);
-            int slots = Math.max(LEAST_SLOTS, Runtime.getRuntime().availableProcessors());
-            return new InProcessGrid(
-                    space, grid, new ThreadWorker(NAME, SpaceClient.connect(space.address()), slots, programs));
-        } catch (IOException e) { // can't be: nothing lies between
+            return new InProcessGrid(space, HostedGrid.around(space.space(), threads::learn), threads);
+        } catch (GridUnavailable e) { // can't be: nothing lies between
             space.close();
-            throw new GridUnavailable("the space in this process can't be reached: " + e.getMessage(), e);
+            throw e;
         }
     }
 
@@ -47,6 +45,7 @@ public final class InProcessGrid extends ForwardingGrid {
     public void close() {
         grid.close();
         worker.close();
+        threads.close();
         grid.forgetSpace();
         try {
             SpaceClients.shared(space.address()).close(); // which would complain that its space is gone

@@ -233,6 +233,37 @@ class InProcessGridTest {
     }
 
     @Test
+    void submit_resultLargerThanAnEntry_comesBack() throws Exception {
+        try (GridExecutor pool = grid.executor("large")) {
+            List<Object> result = pool.submit(() -> List.of(new Point(1, List.of()), new long[2_000_000]))
+                    .get();
+
+            assertThat(result.get(0)).isEqualTo(new Point(1, List.of()));
+            assertThat((long[]) result.get(1)).hasSize(2_000_000);
+        }
+    }
+
+    /** As on a worker, a task that waits leaves its slot to the next. */
+    @Test
+    void jobSpace_moreTasksWaitThanThereAreSlots_letsTheOneRunThatTheyWaitFor() throws Exception {
+        int waiting = Runtime.getRuntime().availableProcessors() + 4;
+        try (GridExecutor pool = grid.executor("waiting")) {
+            List<GridFuture<String>> readers = IntStream.range(0, waiting)
+                    .mapToObj(n -> pool.submit(() -> JobSpace.current()
+                            .read(Word.of(null), Duration.ofMinutes(1))
+                            .orElseThrow()
+                            .text))
+                    .toList();
+            pool.submit(() -> {
+                JobSpace.current().write(Word.of("go"), Duration.ofMinutes(1));
+                return 0;
+            });
+
+            assertThat(readers).map(GridFuture::join).hasSize(waiting).containsOnly("go");
+        }
+    }
+
+    @Test
     void submit_throughAPlainExecutorService_isRun() throws Exception {
         try (GridExecutor pool = grid.executor("plain")) {
             ExecutorService plain = pool;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A child process that runs the tasks of one job, one after the other. Confined to one borrower's thread at a time;
  * {@link #close} and {@link #isAlive} may be called from any thread.
  */
-public final class Child implements AutoCloseable {
+public final class Child implements TaskRunner {
     private static final Duration START = Duration.ofMinutes(2);
     private static final Duration PING = Duration.ofSeconds(15);
     private static final long CRASH_SECONDS = 5;
@@ -112,11 +112,13 @@ public final class Child implements AutoCloseable {
     }
 
     /** How much processor time it has used so far, in nanoseconds; costs some 100 µs. */
+    @Override
     public long processorNanos() {
         return processorTime.nanos();
     }
 
     /** Whether one of its threads computes just now, or would if it had a processor; costs a little more. */
+    @Override
     public boolean isComputing() {
         return processorTime.isComputing();
     }
@@ -179,6 +181,7 @@ public final class Child implements AutoCloseable {
      *
      * @param port where its requests go; ended when this returns
      */
+    @Override
     public TaskReply run(byte[] task, @Nullable TaskPort port) throws ChildDied, InterruptedException {
         if (port == null) {
             return run(out.begin(FrameType.RUN).bigNumber(0).bigNumber(0).number(-1), task);

@@ -1,4 +1,4 @@
-package org.gridspace.local.inprocess;
+package org.gridspace.worker;
 
 import java.io.File;
 import java.util.UUID;
@@ -10,9 +10,10 @@ import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
 
 /** Inputs of a job whose tasks run in its master's process: the master's files themselves. Thread-safe. */
-record OwnFiles(SpaceClient client, UUID job) {
-    /** Says where an input is. What a task has captured is called by its path. */
-    CompletableFuture<Reply> open(PieceRequest.OpenInput request) {
+record OwnFiles(SpaceClient client, UUID job) implements Inputs {
+    /** What a task has captured is called by its path. */
+    @Override
+    public CompletableFuture<Reply> open(PieceRequest.OpenInput request) {
         if (new File(request.input()).isAbsolute()) {
             return CompletableFuture.completedFuture(new Reply.InputIs(request.sequence(), request.input()));
         }

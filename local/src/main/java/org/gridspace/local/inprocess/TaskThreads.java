@@ -1,0 +1,61 @@
+package org.gridspace.local.inprocess;
+
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.gridspace.child.grid.PipeSpaces;
+import org.gridspace.job.TaskEntry;
+import org.gridspace.local.inprocess.reading.Lambdas;
+import org.gridspace.worker.sandbox.TaskRunner;
+
+/** The threads on which a program runs its own tasks, and what these tasks have in common. Thread-safe. */
+final class TaskThreads implements Executor, AutoCloseable {
+    private final Map<String, ClassLoader> programs = new ConcurrentHashMap<>();
+    private final PipeSpaces spaces = new PipeSpaces();
+    private final Lambdas lambdas = new Lambdas();
+    private final AtomicInteger number = new AtomicInteger();
+    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
+        var thread = new Thread(task, "gridspace-task-" + number.getAndIncrement());
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /** Tasks with the jar of this hash mean the classes of that loader. */
+    void learn(String code, ClassLoader program) {
+        programs.put(code, program);
+    }
+
+    TaskRunner runnerFor(TaskEntry task) {
+        ClassLoader program = programs.getOrDefault(String.valueOf(task.code), ClassLoader.getSystemClassLoader());
+        return new ThreadRunner(this, task, program);
+    }
+
+    PipeSpaces spaces() {
+        return spaces;
+    }
+
+    Lambdas lambdas() {
+        return lambdas;
+    }
+
+    /** Below 0 where the JVM doesn't count. */
+    static long processorNanos(Thread thread) {
+        var all = ManagementFactory.getThreadMXBean();
+        return all.isThreadCpuTimeSupported() ? all.getThreadCpuTime(thread.getId()) : -1;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        threads.execute(task);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdown();
+        LargeResult.forget(this);
+    }
+}

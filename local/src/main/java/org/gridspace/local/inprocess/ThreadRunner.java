@@ -1,0 +1,186 @@
+package org.gridspace.local.inprocess;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.gridspace.child.protocol.BadFrame;
+import org.gridspace.job.TaskEntry;
+import org.gridspace.task.JobSpace;
+import org.gridspace.task.heap.Mentions;
+import org.gridspace.travel.TaskParts;
+import org.gridspace.worker.sandbox.TaskPort;
+import org.gridspace.worker.sandbox.TaskReply;
+import org.gridspace.worker.sandbox.TaskRunner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one task on a thread of this process, where a worker has a child. A thread can't be killed: one whose task is stopped is interrupted, cut off from the
+ * space, and left to itself. Thread-safe.
+ */
+final class ThreadRunner implements TaskRunner {
+    private final TaskThreads threads;
+    private final TaskEntry entry;
+    private final ClassLoader program;
+    private final BlockingQueue<ThreadPort.Message> messages = new LinkedBlockingQueue<>();
+    private @Nullable Thread thread; // guarded by this, as the next one
+    private boolean isStopped;
+
+    /** The last message. */
+    private record End(TaskReply reply) implements ThreadPort.Message {
+        @Override
+        public void sayTo(TaskPort worker) {}
+    }
+
+    /** @param program the loader of the program's own classes, which its debugger and its tests know */
+    ThreadRunner(TaskThreads threads, TaskEntry entry, ClassLoader program) {
+        this.threads = threads;
+        this.entry = entry;
+        this.program = program;
+    }
+
+    @Override
+    public TaskReply run(byte[] task, TaskPort worker) throws InterruptedException {
+        var port = new ThreadPort(worker, messages::add, program, threads.lambdas());
+        worker.begin(answers(port));
+        try {
+            threads.execute(() -> runHere(task, port));
+            while (true) {
+                ThreadPort.Message next = messages.take();
+                if (next instanceof End end) {
+                    return end.reply();
+                }
+                next.sayTo(worker);
+            }
+        } catch (BadFrame e) {
+            return told(new IllegalStateException("the task asked for what no task may: " + e.getMessage(), e), null);
+        } finally {
+            port.end();
+            close();
+            worker.end();
+        }
+    }
+
+    private TaskPort.Answers answers(ThreadPort port) {
+        return new TaskPort.Answers() {
+            @Override
+            public void write(long number, byte[] frame, int length) {
+                port.answered(number, frame, length);
+            }
+
+            @Override
+            public boolean isOpen() {
+                return !isStopped();
+            }
+
+            @Override
+            public void kill(String what) {
+                stop("the task " + what);
+            }
+        };
+    }
+
+    private void runHere(byte[] task, ThreadPort port) {
+        Thread own = Thread.currentThread();
+        ClassLoader before = own.getContextClassLoader();
+        if (!enter(own)) {
+            return;
+        }
+        JobSpace space = threads.spaces().of(port);
+        own.setContextClassLoader(program);
+        RunningTask.begin(space);
+        TaskReply reply = null;
+        try {
+            reply = outcome(task, port);
+        } finally {
+            RunningTask.end(space);
+            own.setContextClassLoader(before);
+            leave();
+            messages.add(new End(
+                    reply == null ? told(new IllegalStateException("the task's thread has died"), null) : reply));
+        }
+    }
+
+    private synchronized boolean enter(Thread own) {
+        thread = isStopped ? null : own;
+        return !isStopped;
+    }
+
+    /** From now on the thread is another task's. */
+    private synchronized void leave() {
+        thread = null;
+        Thread.interrupted();
+    }
+
+    @SuppressWarnings("checkstyle:IllegalCatch") // whatever a task throws is its result
+    private TaskReply outcome(byte[] task, ThreadPort port) {
+        boolean isGraph = TaskParts.are(task);
+        Object body;
+        try {
+            body = isGraph
+                    ? ObjectsOfTask.read(task, program, entry.number == null ? 0 : entry.number)
+                    : port.read(task);
+        } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
+            return new TaskReply.NotLoadable(String.valueOf(e.getMessage()), e.toString());
+        }
+        try {
+            Object value = null;
+            if (body instanceof Callable<?> callable) {
+                value = callable.call();
+            } else if (body instanceof Runnable runnable) {
+                runnable.run();
+            }
+            return new TaskReply.Returned(bytes(value, isGraph));
+        } catch (Throwable thrown) {
+            try {
+                return told(thrown, bytes(thrown, isGraph));
+            } catch (IOException e) {
+                return told(thrown, null); // its description has to do
+            }
+        }
+    }
+
+    private byte[] bytes(@Nullable Object value, boolean asGraph) throws IOException {
+        byte[] bytes = Mentions.inResult(() -> asGraph ? ObjectsOfTask.write(value) : ResultWriter.bytes(value));
+        return bytes.length > TaskEntry.MAX_BYTES && asGraph && entry.subtask == null
+                ? ObjectsOfTask.write(LargeResult.of(bytes, program, threads))
+                : bytes;
+    }
+
+    private static TaskReply told(Throwable thrown, byte @Nullable [] serialized) {
+        var trace = new StringWriter();
+        thrown.printStackTrace(new PrintWriter(trace));
+        return new TaskReply.Threw(thrown.getClass().getName(), thrown.getMessage(), trace.toString(), serialized);
+    }
+
+    @Override
+    public synchronized long processorNanos() {
+        return thread == null ? 0 : TaskThreads.processorNanos(thread);
+    }
+
+    @Override
+    public synchronized boolean isComputing() {
+        return thread != null && thread.getState() == Thread.State.RUNNABLE;
+    }
+
+    private synchronized boolean isStopped() {
+        return isStopped;
+    }
+
+    @Override
+    public void close() {
+        stop("the task was stopped");
+    }
+
+    private synchronized void stop(String why) {
+        if (!isStopped) {
+            isStopped = true;
+            messages.add(new End(new TaskReply.Threw(IllegalStateException.class.getName(), why, why, null)));
+            if (thread != null) {
+                thread.interrupt();
+            }
+        }
+    }
+}

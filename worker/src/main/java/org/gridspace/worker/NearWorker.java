@@ -1,0 +1,102 @@
+package org.gridspace.worker;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.gridspace.client.Query;
+import org.gridspace.client.SpaceAddress;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.TaskEntry;
+import org.gridspace.vocabulary.heap.HeapReading;
+import org.gridspace.wire.Reply;
+import org.gridspace.worker.sandbox.Sandbox;
+import org.gridspace.worker.sandbox.TaskRunner;
+
+/** The worker of a program that runs its tasks itself, without a sandbox, for a space that only this program reaches. Thread-safe. */
+public final class NearWorker implements AutoCloseable {
+    /** Its process may stand at a breakpoint, and nobody could take over. */
+    private static final Duration HOLD = Duration.ofDays(1);
+
+    private final Workshop workshop;
+
+    private NearWorker(Workshop workshop) {
+        this.workshop = workshop;
+    }
+
+    /**
+     * Starts it.
+     *
+     * @param name what results call it
+     * @param runners makes one for each task
+     */
+    public static NearWorker start(
+            String name, SpaceAddress space, int slots, Function<TaskEntry, TaskRunner> runners) {
+        TaskLine line = Workshop.line(slots, slots + Workshop.MOST_MORE);
+        var workshop = new Workshop(name, HOLD, line, new OwnRunners(runners), Workshop.answerers());
+        workshop.begin();
+        workshop.serve(List.of(space), new OwnJava(Admission.ofAll()), List.of());
+        return new NearWorker(workshop);
+    }
+
+    private record OwnRunners(Function<TaskEntry, TaskRunner> runners) implements Runners {
+        @Override
+        public Loan borrow(HeldTask task, SpaceClient client, JobRun job) {
+            return new Loan(runners.apply(task.entry()), () -> {});
+        }
+
+        @Override
+        public Inputs inputs(SpaceClient client, UUID job) {
+            return new OwnFiles(client, job);
+        }
+
+        @Override
+        public CompletableFuture<Reply> read(SpaceClient client, HeapReading reading) {
+            return client.readHeap(reading);
+        }
+    }
+
+    /** The program's: it runs whatever the program has loaded, so no task names a Java. */
+    private record OwnJava(Admission admission) implements ChildJava {
+        @Override
+        public int feature() {
+            return Runtime.version().feature();
+        }
+
+        @Override
+        public int from() {
+            return LaterTaskEntry.USUAL;
+        }
+
+        @Override
+        public boolean isUsable() {
+            return true;
+        }
+
+        @Override
+        public Optional<Query<LaterTaskEntry>> query() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Query<LaterTaskEntry>> earlierQuery() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Sandbox sandbox() throws IOException {
+            throw new IOException("tasks run in this process");
+        }
+    }
+
+    /** Interrupts its tasks, and leaves the space. */
+    @Override
+    public void close() {
+        workshop.stop();
+        workshop.close();
+    }
+}

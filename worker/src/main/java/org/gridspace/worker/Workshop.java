@@ -1,0 +1,176 @@
+package org.gridspace.worker;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.gridspace.client.SpaceAddress;
+import org.gridspace.vocabulary.Moment;
+
+/** What every worker does, wherever its tasks run: takes them from spaces, holds them, and has its slots see them through. Thread-safe. */
+final class Workshop {
+    /** How many tasks may run at most in place of others that wait. */
+    static final int MOST_MORE = 64;
+
+    private static final Logger LOG = System.getLogger(Workshop.class.getName());
+    private static final long BEAT_MILLIS = 250;
+    private static final long JOB_CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long JOB_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long SLOTS_END_MILLIS = 1_500;
+    private static final long RELEASE_MILLIS = 1_000;
+
+    private final String name;
+    private final long holdMillis;
+    private final TaskLine line;
+    private final Runners runners;
+    private final ExecutorService answers;
+    private final Tally tally = new Tally();
+    private final Map<UUID, SpaceFeed> feeds = new ConcurrentHashMap<>();
+    private final Crew crew;
+    private final ScheduledExecutorService heartbeat =
+            Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "gridspace-heartbeat"));
+    private long jobsCheckedAtNanos = System.nanoTime(); // confined to the heartbeat
+
+    /**
+     * Nothing runs before {@link #begin}.
+     *
+     * @param name the worker's, for results
+     * @param hold how long a task stays this worker's without a sign of life
+     * @param answers of {@link #answerers}; ends with this, as the runners do
+     */
+    Workshop(String name, Duration hold, TaskLine line, Runners runners, ExecutorService answers) {
+        this.name = name;
+        this.holdMillis = hold.toMillis();
+        this.line = line;
+        this.runners = runners;
+        this.answers = answers;
+        crew = new Crew(new Slot(new Slot.Shared(
+                name,
+                line,
+                runners,
+                new OutputLog(),
+                tally,
+                new Standstills(line, heartbeat, this::grow),
+                new Commits(name, tally, answers),
+                answers,
+                this::refill)));
+    }
+
+    /** A line for so many slots, where there's room for so many tasks at a time. */
+    static TaskLine line(int slots, int room) {
+        int more = Math.min(MOST_MORE, room - slots);
+        int guests = Math.min(slots, (more + 2) / 4);
+        return new TaskLine(slots, slots + more - guests, guests);
+    }
+
+    /** Threads that may be kept waiting. */
+    static ExecutorService answerers() {
+        return Executors.newCachedThreadPool(task -> daemon(task, "gridspace-answers"));
+    }
+
+    private static Thread daemon(Runnable task, String name) {
+        var thread = new Thread(task, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    void begin() {
+        crew.atLeast(line.places());
+        heartbeat.scheduleWithFixedDelay(this::beat, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** What it has done so far, with so many children. */
+    WorkerStats stats(int children) {
+        return tally.stats(line.size(), children);
+    }
+
+    /** Takes tasks for these Javas from these spaces, and from others for as long as it is connected to them. */
+    void serve(List<SpaceAddress> spaces, ChildJava usual, List<LaterJava> later) {
+        for (SpaceAddress space : spaces) {
+            SpaceFeed feed = feeds.computeIfAbsent(
+                    space.spaceId(), spaceId -> new SpaceFeed(space, line, runners::end, usual, later, holdMillis));
+            feed.listed(space);
+            feed.connectIfDue(System.nanoTime());
+        }
+        List<UUID> ids = spaces.stream().map(SpaceAddress::spaceId).toList();
+        feeds.entrySet().removeIf(feed -> {
+            boolean gone = !ids.contains(feed.getKey()) && !feed.getValue().isConnected();
+            if (gone) {
+                feed.getValue().close();
+            }
+            return gone;
+        });
+    }
+
+    /** One more task may run, as another one waits. */
+    private void grow() {
+        crew.atLeast(line.places() + 1); // a guest may come
+        refill();
+    }
+
+    private void refill() {
+        feeds.values().forEach(SpaceFeed::adjust);
+    }
+
+    private void beat() {
+        try {
+            Moment moment = Moment.now();
+            long now = moment.nanos();
+            for (HeldTask task : line.inHand()) {
+                task.renewIfDue(moment, holdMillis);
+                task.sendOutput();
+                if (task.ranNanos(now) > WATCH_NANOS && task.isUnwatched()) {
+                    task.feed().watch(task, name);
+                }
+            }
+            line.impatient(now).forEach(HeldTask::release);
+            if (now - jobsCheckedAtNanos > JOB_CHECK_NANOS) {
+                jobsCheckedAtNanos = now;
+                feeds.values().forEach(feed -> feed.jobs().check(now, JOB_IDLE_NANOS));
+                runners.tidy();
+            }
+            feeds.values().forEach(feed -> feed.connectIfDue(now));
+            crew.atLeast(line.places());
+            refill();
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, "The heartbeat goes on after", e);
+        }
+    }
+
+    /** Stops all tasks and gives them back, within 3 seconds. */
+    void stop() {
+        List<CompletableFuture<Void>> released = new ArrayList<>();
+        line.close().forEach(task -> released.add(task.release()));
+        feeds.values().forEach(SpaceFeed::stopAsking);
+        line.inHand().forEach(task -> task.stop(HeldTask.Stop.WORKER_ENDS));
+        crew.end(SLOTS_END_MILLIS); // with the tasks that were just stopped
+        heartbeat.shutdownNow();
+        try {
+            CompletableFuture.allOf(released.toArray(CompletableFuture[]::new))
+                    .get(RELEASE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.log(Level.DEBUG, "Holds go back by themselves", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** After {@link #stop}, and when nobody calls {@link #serve} any more: leaves the spaces. */
+    void close() {
+        feeds.values().forEach(SpaceFeed::close);
+        runners.close();
+        answers.shutdown();
+    }
+}
