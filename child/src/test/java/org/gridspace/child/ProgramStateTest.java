@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import org.gridspace.code.Outlet;
+import org.gridspace.code.BlobStore;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.ProgramPacker;
 import org.gridspace.code.ProgramPlaces;
@@ -49,7 +49,7 @@ class ProgramStateTest {
     }
 
     private @Nullable Object run(GridCallable<?> task, int number) throws Exception {
-        PackedTask packed = packer.pack(task, task.getClass(), resources, Outlet.NONE);
+        PackedTask packed = packer.pack(task, task.getClass(), resources, BlobStore.NONE);
         ProgramState here = state;
         if (here == null) {
             URL classes = Settings.class.getProtectionDomain().getCodeSource().getLocation();
@@ -131,12 +131,12 @@ class ProgramStateTest {
             return 1;
         };
         run(() -> 0, 0); // makes the state
-        PackedTask packed = packer.pack(task, task.getClass(), resources, Outlet.NONE);
+        PackedTask packed = packer.pack(task, task.getClass(), resources, BlobStore.NONE);
         ProgramState.Opened opened = state.open(packed.bytes(), 0);
         ((Callable<?>) opened.task()).call();
         assertThat(opened.changes(1)).contains("`found` (ProgramStateTest.java:");
         assertThat(state.open(
-                                packer.pack(task, task.getClass(), resources, Outlet.NONE)
+                                packer.pack(task, task.getClass(), resources, BlobStore.NONE)
                                         .bytes(),
                                 1)
                         .changes(1))
@@ -149,7 +149,7 @@ class ProgramStateTest {
         GridCallable<Integer> task = () -> words.size();
         run(() -> 0, 0);
         ProgramState.Opened opened = state.open(
-                packer.pack(task, task.getClass(), resources, Outlet.NONE).bytes(), 0);
+                packer.pack(task, task.getClass(), resources, BlobStore.NONE).bytes(), 0);
         assertThat(((Callable<?>) opened.task()).call()).isEqualTo(1);
         assertThat(opened.changes(1)).isNull();
     }

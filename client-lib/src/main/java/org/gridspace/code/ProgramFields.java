@@ -196,7 +196,7 @@ final class ProgramFields {
             }
         }
         if (!settled.equals(lastConstant)) {
-            var graph = new TaskGraph(TaskKind.UsedFields.NONE, rules, Outlet.NONE);
+            var graph = new TaskGraph(TaskKind.UsedFields.NONE, rules, BlobStore.NONE);
             constant = write(byField(settled), graph);
             constantClasses = graph.classes();
             lastConstant = settled;
@@ -264,7 +264,7 @@ final class ProgramFields {
         used.how = TaskParts.VALUE;
         used.stored = null;
         used.isLeft = false;
-        var graph = new TaskGraph(TaskKind.UsedFields.NONE, rules, Outlet.NONE);
+        var graph = new TaskGraph(TaskKind.UsedFields.NONE, rules, BlobStore.NONE);
         try {
             byte[] written = ObjectGraph.write(value, graph);
             if (graph.isBound() && isMadeAnew(used, value)) {

@@ -60,15 +60,15 @@ public final class ProgramPacker {
      * @param task what is to be run
      * @param program a class of the program's own, which says what else is
      * @param resources for the tasks, by name, and the list of the program's class path; the same map for the same content
-     * @param outlet takes what is too large to travel with each task
+     * @param blobs takes what is too large to travel with each task
      * @throws IllegalArgumentException if something that it holds or uses can't travel; the message says what
      */
-    public PackedTask pack(Object task, Class<?> program, Map<String, byte[]> resources, Outlet outlet) {
+    public PackedTask pack(Object task, Class<?> program, Map<String, byte[]> resources, BlobStore blobs) {
         TravelRules rules = TravelRules.around(program);
         TaskKind known = last.getOrDefault(program, TaskKind.UNKNOWN);
         for (int pass = 0; pass < MOST_PASSES; pass++) {
             ProgramFields.Carried carried = known.carry();
-            var graph = new TaskGraph(known.usedFields(), rules, outlet);
+            var graph = new TaskGraph(known.usedFields(), rules, blobs);
             byte[] body = write(new Object[] {carried.others(), task}, task, graph);
             TaskClasses all = graph.classes().and(carried.classes());
             TaskKind fitting = all.equals(known.classes()) ? known : kindOf(all, rules);
@@ -79,7 +79,7 @@ public final class ProgramPacker {
                     body = write(new Object[] {carried.others(), task, labels}, task, graph);
                 }
                 CodeJar jar = known.jar(resources, carried.stored());
-                byte[] bytes = parts(program, carried.constant(), body, outlet);
+                byte[] bytes = parts(program, carried.constant(), body, blobs);
                 return new PackedTask(bytes, jar, known.java(), known.isSharing(), graph.ofLibraries());
             }
             known = fitting; // it has other values, and these may have classes of their own
@@ -118,8 +118,8 @@ public final class ProgramPacker {
         return seen.written();
     }
 
-    private byte[] parts(Class<?> program, byte[] constant, byte[] body, Outlet outlet) {
-        String name = body.length < Outlet.LARGE ? null : outlet.store(out -> out.write(body));
+    private byte[] parts(Class<?> program, byte[] constant, byte[] body, BlobStore blobs) {
+        String name = body.length < BlobStore.LARGE ? null : blobs.store(out -> out.write(body));
         byte[] here = name == null ? body : name.getBytes(StandardCharsets.UTF_8);
         return new TaskParts(surroundings(program), constant, here, name != null).toByteArray();
     }

@@ -68,7 +68,7 @@ public final class SharedValues {
         Class<?> known = program;
         TravelRules rules = TravelRules.around(known == null ? value.getClass() : known);
         try {
-            TaskStream.Written written = TaskSerializer.write(value, Set.of(), rules, Outlet.NONE);
+            TaskStream.Written written = TaskSerializer.write(value, Set.of(), rules, BlobStore.NONE);
             note(written.classes());
             return written.bytes();
         } catch (IllegalArgumentException e) {

@@ -34,7 +34,7 @@ final class TaskGraph implements Departure {
 
     private final TaskKind.UsedFields usedFields;
     private final TravelRules rules;
-    private final Outlet outlet;
+    private final BlobStore blobs;
     private final Set<Class<?>> needed = new LinkedHashSet<>();
     private final Set<String> ofLibraries = new HashSet<>();
     private final Set<String> capturing = new HashSet<>();
@@ -49,12 +49,12 @@ final class TaskGraph implements Departure {
      * For one task.
      *
      * @param usedFields of the objects whose own methods hold the code
-     * @param outlet takes long arrays of numbers
+     * @param blobs takes long arrays of numbers
      */
-    TaskGraph(TaskKind.UsedFields usedFields, TravelRules rules, Outlet outlet) {
+    TaskGraph(TaskKind.UsedFields usedFields, TravelRules rules, BlobStore blobs) {
         this.usedFields = usedFields;
         this.rules = rules;
-        this.outlet = outlet;
+        this.blobs = blobs;
     }
 
     /** What was there of the program's classes. */
@@ -91,15 +91,15 @@ final class TaskGraph implements Departure {
         if (instantiated.add(object.getClass()) && !isBound) {
             isBound = HASHED.get(object.getClass()) && !rules.isProgram(object.getClass());
         }
-        SharedValues shared = outlet.shared();
+        SharedValues shared = blobs.shared();
         if (shared != null) {
             shared.takenAlong(object);
         }
         Class<?> element = object.getClass().getComponentType();
-        if (element == null || !element.isPrimitive() || Array.getLength(object) < Outlet.LARGE / size(element)) {
+        if (element == null || !element.isPrimitive() || Array.getLength(object) < BlobStore.LARGE / size(element)) {
             return object;
         }
-        String name = outlet.store(out -> {
+        String name = blobs.store(out -> {
             var stream = new ObjectOutputStream(out);
             stream.writeObject(object);
             stream.flush();

@@ -43,22 +43,22 @@ public final class TaskSerializer {
      *     variable that holds it
      */
     public static byte[] serialize(Object task) {
-        return write(task, Set.of(), Outlet.NONE).bytes();
+        return write(task, Set.of(), BlobStore.NONE).bytes();
     }
 
     /** @param usedFields as of {@link Reach#instanceFields} */
-    public static TaskStream.Written write(Object task, Set<String> usedFields, Outlet outlet) {
-        return write(task, usedFields, TravelRules.around(task.getClass()), outlet);
+    public static TaskStream.Written write(Object task, Set<String> usedFields, BlobStore blobs) {
+        return write(task, usedFields, TravelRules.around(task.getClass()), blobs);
     }
 
     /** @param rules tell which classes are the program's */
-    public static TaskStream.Written write(Object task, Set<String> usedFields, TravelRules rules, Outlet outlet) {
+    public static TaskStream.Written write(Object task, Set<String> usedFields, TravelRules rules, BlobStore blobs) {
         try {
-            return TaskStream.write(task, usedFields, rules, outlet);
+            return TaskStream.write(task, usedFields, rules, blobs);
         } catch (NotSerializableException e) {
             throw new IllegalArgumentException(CapturePath.explain(task, String.valueOf(e.getMessage())), e);
         } catch (GridException e) {
-            throw e; // of the outlet
+            throw e; // of the blobs
         } catch (IOException | RuntimeException e) {
             throw new IllegalArgumentException(CapturePath.nameOf(task) + " can't travel: " + e, e);
         } catch (StackOverflowError e) {

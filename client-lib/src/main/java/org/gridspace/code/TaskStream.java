@@ -23,7 +23,7 @@ public final class TaskStream extends ObjectOutputStream {
     private final Set<Class<?>> instantiated = new HashSet<>();
     private final Set<Member> lambdas = new HashSet<>();
     private final StandIns standIns;
-    private final Outlet outlet;
+    private final BlobStore blobs;
 
     /**
      * @param bytes the serialized task
@@ -32,9 +32,9 @@ public final class TaskStream extends ObjectOutputStream {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Written(byte[] bytes, TaskClasses classes) {}
 
-    private TaskStream(ByteArrayOutputStream out, StandIns standIns, Outlet outlet) throws IOException {
+    private TaskStream(ByteArrayOutputStream out, StandIns standIns, BlobStore blobs) throws IOException {
         super(out);
-        this.outlet = outlet;
+        this.blobs = blobs;
         this.standIns = standIns;
         enableReplaceObject(true);
     }
@@ -46,14 +46,14 @@ public final class TaskStream extends ObjectOutputStream {
      * @param rules tell which classes are the program's
      */
     public static Written write(Object task, Set<String> usedFields, TravelRules rules) throws IOException {
-        return write(task, usedFields, rules, Outlet.NONE);
+        return write(task, usedFields, rules, BlobStore.NONE);
     }
 
     /** As {@link #write(Object, Set, TravelRules)}, without long arrays of numbers that go elsewhere. */
-    public static Written write(Object task, Set<String> usedFields, TravelRules rules, Outlet outlet)
+    public static Written write(Object task, Set<String> usedFields, TravelRules rules, BlobStore blobs)
             throws IOException {
         var buffer = new ByteArrayOutputStream(1024);
-        try (var stream = new TaskStream(buffer, new StandIns(usedFields, rules), outlet)) {
+        try (var stream = new TaskStream(buffer, new StandIns(usedFields, rules), blobs)) {
             stream.writeObject(task);
             stream.flush();
             return new Written(buffer.toByteArray(), stream.taskClasses());
@@ -90,7 +90,7 @@ public final class TaskStream extends ObjectOutputStream {
             note(lambda);
             return written;
         }
-        SharedValues shared = outlet.shared();
+        SharedValues shared = blobs.shared();
         if (shared != null) {
             shared.takenAlong(written);
         }
@@ -101,7 +101,7 @@ public final class TaskStream extends ObjectOutputStream {
 
     private static boolean isLarge(Object written) {
         Class<?> element = written.getClass().getComponentType();
-        return element != null && element.isPrimitive() && Array.getLength(written) >= Outlet.LARGE / size(element);
+        return element != null && element.isPrimitive() && Array.getLength(written) >= BlobStore.LARGE / size(element);
     }
 
     private static int size(Class<?> element) {
@@ -114,7 +114,7 @@ public final class TaskStream extends ObjectOutputStream {
     }
 
     private Object elsewhere(Object array) {
-        String name = outlet.store(out -> {
+        String name = blobs.store(out -> {
             var stream = new ObjectOutputStream(out);
             stream.writeObject(array);
             stream.flush();

@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.code.BlobStore;
 import org.gridspace.code.CapturePath;
 import org.gridspace.code.ClassFile;
 import org.gridspace.code.ClassReferences.Member;
 import org.gridspace.code.CodeJar;
-import org.gridspace.code.Outlet;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.SharedCode;
 import org.gridspace.code.SharedValues;
@@ -52,8 +52,8 @@ public final class CodeCollector {
     private final SharedCode shared = new SharedCode();
     private final Set<String> sharing = ConcurrentHashMap.newKeySet();
     private final Map<Need, CodeJar> jars = recent(); // guarded by itself, as the next two
-    private final Map<TaskClasses, Luggage> luggage = recent();
-    private final Map<Class<?>, Luggage> last = recent();
+    private final Map<TaskClasses, Dependencies> dependencies = recent();
+    private final Map<Class<?>, Dependencies> last = recent();
     /** Where programs are that are too large to go along for what may yet be shared. */
     private final Set<String> large = ConcurrentHashMap.newKeySet();
 
@@ -117,17 +117,17 @@ public final class CodeCollector {
      * @throws IllegalArgumentException as in {@link #collect}, or when the value of a static field can't travel
      */
     public PackedTask pack(Object task, Map<String, byte[]> resources) {
-        return pack(task, resources, Outlet.NONE);
+        return pack(task, resources, BlobStore.NONE);
     }
 
     /** As {@link #pack(Object, Map)}, without what is too large and goes elsewhere. */
-    public PackedTask pack(Object task, Map<String, byte[]> resources, Outlet outlet) {
-        Luggage known = lastOf(task.getClass());
+    public PackedTask pack(Object task, Map<String, byte[]> resources, BlobStore blobs) {
+        Dependencies known = lastOf(task.getClass());
         for (int pass = 0; pass < MOST_PASSES; pass++) {
-            TaskStream.Written written = shortened(TaskSerializer.write(task, known.usedFields(), outlet), outlet);
+            TaskStream.Written written = shortened(TaskSerializer.write(task, known.usedFields(), blobs), blobs);
             StaticValues.Carried carried = known.carry();
-            TaskClasses all = written.classes().and(carried.classes()).and(sharedBy(outlet));
-            Luggage fitting = all.equals(known.classes()) ? known : luggageOf(all);
+            TaskClasses all = written.classes().and(carried.classes()).and(sharedBy(blobs));
+            Dependencies fitting = all.equals(known.classes()) ? known : dependenciesOf(all);
             if (fitting == known) {
                 remember(task.getClass(), known);
                 CodeJar jar = jar(known, resources, carried.stored());
@@ -139,14 +139,14 @@ public final class CodeCollector {
                 CapturePath.nameOf(task) + " can't travel: what it uses changes all the time");
     }
 
-    private static TaskClasses sharedBy(Outlet outlet) {
-        SharedValues values = outlet.shared();
+    private static TaskClasses sharedBy(BlobStore blobs) {
+        SharedValues values = blobs.shared();
         return values == null ? TaskClasses.NONE : values.classes();
     }
 
     /** A task that is large without a long array, such as a map of a million names, goes elsewhere as a whole. */
-    private static TaskStream.Written shortened(TaskStream.Written task, Outlet outlet) {
-        String name = task.bytes().length < Outlet.LARGE ? null : outlet.store(out -> out.write(task.bytes()));
+    private static TaskStream.Written shortened(TaskStream.Written task, BlobStore blobs) {
+        String name = task.bytes().length < BlobStore.LARGE ? null : blobs.store(out -> out.write(task.bytes()));
         if (name == null) {
             return task;
         }
@@ -155,29 +155,29 @@ public final class CodeCollector {
                 TaskStream.plain(new Fetched(name)), task.classes().and(fetching));
     }
 
-    private Luggage lastOf(Class<?> task) {
+    private Dependencies lastOf(Class<?> task) {
         synchronized (jars) {
-            return last.getOrDefault(task, Luggage.NONE);
+            return last.getOrDefault(task, Dependencies.NONE);
         }
     }
 
-    private void remember(Class<?> task, Luggage its) {
+    private void remember(Class<?> task, Dependencies its) {
         synchronized (jars) {
             last.put(task, its);
         }
     }
 
-    private Luggage luggageOf(TaskClasses classes) {
+    private Dependencies dependenciesOf(TaskClasses classes) {
         synchronized (jars) {
-            Luggage known = luggage.get(classes);
+            Dependencies known = dependencies.get(classes);
             if (known != null) {
                 return known;
             }
         }
-        Luggage found = Luggage.of(classes);
+        Dependencies found = Dependencies.of(classes);
         synchronized (jars) {
-            luggage.putIfAbsent(classes, found);
-            return luggage.getOrDefault(classes, found);
+            dependencies.putIfAbsent(classes, found);
+            return dependencies.getOrDefault(classes, found);
         }
     }
 
@@ -187,31 +187,31 @@ public final class CodeCollector {
                 : TaskStream.plain(new Parcel(carried.constant(), carried.changing(), task.bytes()));
     }
 
-    private CodeJar jar(Luggage luggage, Map<String, byte[]> resources, Map<String, byte[]> stored) {
-        Set<Member> lambdas = plainOfSameHomes(luggage);
-        CodeJar last = luggage.jar(resources, stored, lambdas);
+    private CodeJar jar(Dependencies dependencies, Map<String, byte[]> resources, Map<String, byte[]> stored) {
+        Set<Member> lambdas = plainOfSameHomes(dependencies);
+        CodeJar last = dependencies.jar(resources, stored, lambdas);
         if (last != null) {
             return last;
         }
         Set<Resource> attached = new LinkedHashSet<>();
         resources.forEach((name, bytes) -> attached.add(new Resource(name, bytes)));
         stored.forEach((name, bytes) -> attached.add(new Resource(name, bytes)));
-        TaskClasses classes = luggage.classes();
+        TaskClasses classes = dependencies.classes();
         var need = new Need(new TaskClasses(classes.needed(), classes.homes(), classes.copied(), lambdas), attached);
         synchronized (jars) {
             CodeJar made = jars.computeIfAbsent(need, this::build);
-            luggage.keep(resources, stored, lambdas, made);
+            dependencies.keep(resources, stored, lambdas, made);
             return made;
         }
     }
 
-    private Set<Member> plainOfSameHomes(Luggage luggage) {
-        if (luggage.plainLambdas().isEmpty()) {
+    private Set<Member> plainOfSameHomes(Dependencies dependencies) {
+        if (dependencies.plainLambdas().isEmpty()) {
             return Set.of();
         }
         Set<Member> lambdas = new HashSet<>();
         synchronized (jars) {
-            luggage.plainLambdas().forEach((home, its) -> {
+            dependencies.plainLambdas().forEach((home, its) -> {
                 Set<Member> all = plain.computeIfAbsent(home, absent -> new HashSet<>());
                 all.addAll(its);
                 lambdas.addAll(all);

@@ -2,12 +2,12 @@ package org.gridspace.grid;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.code.Outlet;
+import org.gridspace.code.BlobStore;
 import org.gridspace.code.SharedValues;
 import org.jspecify.annotations.Nullable;
 
 /** What one task has captured that is too large to travel with it. Stays on the space's hosts until the task has ended. Thread-safe. */
-final class Captured implements Outlet {
+final class Captured implements BlobStore {
     private final JobInputs inputs;
     private final @Nullable SharedValues shared;
     private final List<JobInputs.Lent> all = new ArrayList<>(); // guarded by this

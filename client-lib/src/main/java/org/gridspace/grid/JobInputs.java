@@ -24,7 +24,7 @@ import org.gridspace.client.piece.NotStored;
 import org.gridspace.client.piece.PieceOutput;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.client.piece.StoredBytes;
-import org.gridspace.code.Outlet;
+import org.gridspace.code.BlobStore;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.job.InputEntry;
@@ -150,7 +150,7 @@ final class JobInputs implements AutoCloseable {
 
     /** Stores something that a task has captured; null if the space's hosts are of a release that takes no such things. */
     @Nullable
-    Lent lend(Outlet.Content content) {
+    Lent lend(BlobStore.Content content) {
         if (isNear) {
             return lendHere(content);
         }
@@ -158,7 +158,7 @@ final class JobInputs implements AutoCloseable {
         return stored == null ? null : new Lent(stored.toString(), () -> discard(stored));
     }
 
-    private static Lent lendHere(Outlet.Content content) {
+    private static Lent lendHere(BlobStore.Content content) {
         try {
             Path file = Files.createTempFile("gridspace-captured-", "");
             file.toFile().deleteOnExit();
@@ -171,7 +171,7 @@ final class JobInputs implements AutoCloseable {
         }
     }
 
-    private @Nullable StoredBytes store(Outlet.Content content) {
+    private @Nullable StoredBytes store(BlobStore.Content content) {
         try {
             StoredBytes stored = store("what the task has captured", content::writeTo);
             keep(stored);

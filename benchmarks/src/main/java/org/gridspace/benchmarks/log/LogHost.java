@@ -16,7 +16,7 @@ import org.gridspace.server.replication.RaftHost;
 import org.gridspace.server.replication.RaftHostConfig;
 import org.gridspace.server.replication.disk.CommandFormat;
 import org.gridspace.server.replication.log.RatisLog;
-import org.gridspace.server.replication.log.Seat;
+import org.gridspace.server.replication.log.ReplicaContext;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.Request;
@@ -35,7 +35,7 @@ public final class LogHost {
     private LogHost(Path folder) throws IOException {
         host = RaftHost.open(RaftHostConfig.in(folder, Durability.ASYNC));
         host.invitations(space -> {
-            RatisLog log = host.join(seat(space, new CountDownLatch(1)));
+            RatisLog log = host.join(context(space, new CountDownLatch(1)));
             log.start();
             return log;
         });
@@ -51,7 +51,7 @@ public final class LogHost {
             others.add(new HostPeer(args[i], args[i + 1], "127.0.0.1:1"));
         }
         for (int i = 0; i < Integer.parseInt(args[1]); i++) {
-            RatisLog log = own.found(others);
+            RatisLog log = own.create(others);
             if (i == 0) {
                 own.warmUp(log);
             }
@@ -60,10 +60,10 @@ public final class LogHost {
         out.flush();
     }
 
-    private RatisLog found(List<HostPeer> others) throws IOException, InterruptedException {
+    private RatisLog create(List<HostPeer> others) throws IOException, InterruptedException {
         UUID space = UUID.randomUUID();
         var leads = new CountDownLatch(1);
-        RatisLog log = host.found(seat(space, leads));
+        RatisLog log = host.create(context(space, leads));
         log.start();
         leads.await();
         host.members().change(space, others, List.of());
@@ -88,9 +88,10 @@ public final class LogHost {
         });
     }
 
-    private Seat seat(UUID space, CountDownLatch leads) {
-        return new Seat(space, thread, new CountingReplica(leads), CommandFormat.STANDARD, "127.0.0.1:1", failure -> {
-            throw new IllegalStateException(failure);
-        });
+    private ReplicaContext context(UUID space, CountDownLatch leads) {
+        return new ReplicaContext(
+                space, thread, new CountingReplica(leads), CommandFormat.STANDARD, "127.0.0.1:1", failure -> {
+                    throw new IllegalStateException(failure);
+                });
     }
 }

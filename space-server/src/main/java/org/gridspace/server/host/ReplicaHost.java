@@ -29,7 +29,7 @@ import org.gridspace.server.replication.RaftHost;
 import org.gridspace.server.replication.RaftHostConfig;
 import org.gridspace.server.replication.disk.CommandFormat;
 import org.gridspace.server.replication.log.RatisLog;
-import org.gridspace.server.replication.log.Seat;
+import org.gridspace.server.replication.log.ReplicaContext;
 import org.gridspace.server.service.Engines;
 import org.gridspace.server.transaction.KeptPlace;
 import org.gridspace.vocabulary.HostPort;
@@ -106,12 +106,12 @@ final class ReplicaHost implements AutoCloseable {
             kept.ownPort(port);
             ownId = id;
             clients = place(port);
-            Seat seat = seat(id, thread, replica);
+            ReplicaContext context = context(id, thread, replica);
             if (!raft.keeps(id)) {
-                return raft.found(seat);
+                return raft.create(context);
             }
             raft.askIfReplaced(id, clients);
-            return raft.reopen(seat);
+            return raft.reopen(context);
         };
     }
 
@@ -119,8 +119,8 @@ final class ReplicaHost implements AutoCloseable {
         return HostPort.text(network.advertisedHost(), port);
     }
 
-    private Seat seat(UUID id, Executor thread, CommandLog.Replica replica) {
-        return new Seat(
+    private ReplicaContext context(UUID id, Executor thread, CommandLog.Replica replica) {
+        return new ReplicaContext(
                 id, thread, replica, CommandFormat.STANDARD, clients, level -> risen(id, level), e -> failed(id, e));
     }
 
@@ -248,10 +248,10 @@ final class ReplicaHost implements AutoCloseable {
         }
     }
 
-    /** Takes a log's seat. */
+    /** Opens a log. */
     @FunctionalInterface
-    private interface Sitting {
-        RatisLog sit(Seat seat) throws IOException;
+    private interface LogOpening {
+        RatisLog open(ReplicaContext context) throws IOException;
     }
 
     private RatisLog invited(SpaceServer own, UUID space) throws IOException {
@@ -262,8 +262,8 @@ final class ReplicaHost implements AutoCloseable {
         var log = new CompletableFuture<RatisLog>();
         kept.addGuest(space, name.get());
         try {
-            HostedSpace guest = start(own, space, name.get(), seat -> {
-                log.complete(raft.join(seat));
+            HostedSpace guest = start(own, space, name.get(), context -> {
+                log.complete(raft.join(context));
                 return log.join();
             });
             HostedSpace earlier = guests.put(space, guest);
@@ -286,8 +286,8 @@ final class ReplicaHost implements AutoCloseable {
                 .findFirst();
     }
 
-    private HostedSpace start(SpaceServer own, UUID id, String name, Sitting sitting) throws IOException {
-        CommandLog.Maker maker = (replica, thread, port) -> sitting.sit(seat(id, thread, replica));
+    private HostedSpace start(SpaceServer own, UUID id, String name, LogOpening opening) throws IOException {
+        CommandLog.Maker maker = (replica, thread, port) -> opening.open(context(id, thread, replica));
         var config = new SpaceServerConfig(
                 name, network.host(), own.address().port(), id, Limits.standard(), false, null, participants(id));
         HostedSpace guest = HostedSpace.start(

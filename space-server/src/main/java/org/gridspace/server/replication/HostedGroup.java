@@ -25,9 +25,9 @@ import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.disk.StorageCheck;
 import org.gridspace.server.replication.log.RatisLog;
 import org.gridspace.server.replication.log.SpaceMachine;
-import org.gridspace.server.replication.peers.Doubt;
 import org.gridspace.server.replication.peers.Holding;
 import org.gridspace.server.replication.peers.HostPeer;
+import org.gridspace.server.replication.peers.SuspectedReplica;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +45,7 @@ final class HostedGroup implements RatisLog.Group {
     private final boolean opens;
     private final AtomicBoolean opened = new AtomicBoolean();
     private volatile @Nullable StorageCheck found;
-    private volatile @Nullable Doubt doubt;
+    private volatile @Nullable SuspectedReplica doubt;
     private volatile boolean removed;
     /** All members, as they were last known. */
     private volatile List<HostPeer> known;
@@ -67,7 +67,7 @@ final class HostedGroup implements RatisLog.Group {
             HostPeer self,
             boolean opens,
             @Nullable StorageCheck found,
-            @Nullable Doubt doubt) {
+            @Nullable SuspectedReplica doubt) {
         this.host = host;
         this.found = found;
         this.log = log;
@@ -143,19 +143,19 @@ final class HostedGroup implements RatisLog.Group {
 
     /** Whether the others have yet to say if something is missing here. */
     boolean isSuspected() {
-        Doubt why = doubt;
+        SuspectedReplica why = doubt;
         return why != null && why.isSuspicion();
     }
 
     /** Something is missing here. */
     void confirmDoubt() {
-        Doubt why = doubt;
+        SuspectedReplica why = doubt;
         doubt = why == null ? null : why.confirmed();
     }
 
     /** Why the replica isn't opened; null if it is. */
     @Nullable
-    Doubt doubt() {
+    SuspectedReplica doubt() {
         return doubt;
     }
 
@@ -190,7 +190,7 @@ final class HostedGroup implements RatisLog.Group {
 
     /** What there is of the space here. */
     Holding holding() {
-        Doubt why = doubt;
+        SuspectedReplica why = doubt;
         if (why != null) {
             return why.kept();
         }
@@ -216,7 +216,7 @@ final class HostedGroup implements RatisLog.Group {
 
     /** The other members, where they were when they became members. */
     List<HostPeer> others() {
-        Doubt why = doubt;
+        SuspectedReplica why = doubt;
         List<HostPeer> all = why != null ? why.members() : peers();
         return all.stream().filter(peer -> !peer.id().equals(self.id())).toList();
     }

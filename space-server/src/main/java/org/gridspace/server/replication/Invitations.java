@@ -13,7 +13,7 @@ public interface Invitations {
     };
 
     /**
-     * Another host asks for a replica of its space: makes one and takes a seat for it with {@link RaftHost#join}; {@link RatisLog#start}
+     * Another host asks for a replica of its space: makes one and opens its log with {@link RaftHost#join}; {@link RatisLog#start}
      * follows on the space's thread.
      *
      * @throws IOException to refuse

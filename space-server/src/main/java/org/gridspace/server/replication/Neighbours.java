@@ -14,13 +14,13 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.gridspace.server.replication.disk.HostMemory;
-import org.gridspace.server.replication.peers.Doubt;
 import org.gridspace.server.replication.peers.Facts;
 import org.gridspace.server.replication.peers.Facts.Fact;
 import org.gridspace.server.replication.peers.Greeting;
 import org.gridspace.server.replication.peers.Holding;
 import org.gridspace.server.replication.peers.HostLine;
 import org.gridspace.server.replication.peers.HostPeer;
+import org.gridspace.server.replication.peers.SuspectedReplica;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -346,7 +346,7 @@ final class Neighbours {
             }
             return;
         }
-        Doubt doubt = group.doubt();
+        SuspectedReplica doubt = group.doubt();
         if (doubt == null) {
             if (holdings.values().stream().anyMatch(theirs -> theirs.state() == Holding.State.REMOVED)) {
                 home.removed(group);

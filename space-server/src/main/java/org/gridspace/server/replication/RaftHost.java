@@ -38,11 +38,11 @@ import org.gridspace.server.replication.disk.StorageCheck;
 import org.gridspace.server.replication.disk.StorageDamaged;
 import org.gridspace.server.replication.log.HostServices;
 import org.gridspace.server.replication.log.RatisLog;
-import org.gridspace.server.replication.log.Seat;
-import org.gridspace.server.replication.peers.Doubt;
+import org.gridspace.server.replication.log.ReplicaContext;
 import org.gridspace.server.replication.peers.HostLine;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.server.replication.peers.Roster;
+import org.gridspace.server.replication.peers.SuspectedReplica;
 import org.gridspace.server.replication.ratis.HostLoops;
 import org.gridspace.server.replication.ratis.LeaderProof;
 import org.gridspace.server.replication.ratis.PeerProxies;
@@ -309,11 +309,12 @@ public final class RaftHost implements AutoCloseable, HostServices {
      *
      * @throws StorageDamaged if something else is kept of it
      */
-    public RatisLog found(Seat seat) throws IOException {
-        if (keeps(seat.space())) {
-            throw new IOException("space " + seat.space() + " exists already in " + directory.group(seat.space()));
+    public RatisLog create(ReplicaContext context) throws IOException {
+        if (keeps(context.space())) {
+            throw new IOException(
+                    "space " + context.space() + " exists already in " + directory.group(context.space()));
         }
-        return seated(seat, true, null, null);
+        return newLog(context, true, null, null);
     }
 
     /** Lets go of what was read ahead in vain. */
@@ -329,14 +330,14 @@ public final class RaftHost implements AutoCloseable, HostServices {
     }
 
     /**
-     * A log for a space of which a replica is kept here. One that has lost something that it had acknowledged isn't opened before its {@link Doubt} is over, as its vote could help to a
+     * A log for a space of which a replica is kept here. One that has lost something that it had acknowledged isn't opened while it is a {@link SuspectedReplica}, as its vote could help to a
      * majority that has forgotten that, too; nor is one whose machine went down while it was kept with {@link Durability#ASYNC}.
      *
      * @throws StorageDamaged with file and offset if something is missing and nobody else has it
      */
-    public RatisLog reopen(Seat seat) throws IOException {
-        Reopening kept = Reopening.of(directory, seat.space(), ahead.take(seat.space()), config.acceptsLoss());
-        return seated(seat, true, kept.found(), kept.doubt());
+    public RatisLog reopen(ReplicaContext context) throws IOException {
+        Reopening kept = Reopening.of(directory, context.space(), ahead.take(context.space()), config.acceptsLoss());
+        return newLog(context, true, kept.found(), kept.doubt());
     }
 
     /** Keeps a space no longer that has other members now; its log is closed afterwards. */
@@ -345,19 +346,20 @@ public final class RaftHost implements AutoCloseable, HostServices {
     }
 
     /** A log for a space that this host was invited to; only within {@link Invitations#invited}. */
-    public RatisLog join(Seat seat) throws IOException {
-        StorageCheck.of(directory.group(seat.space())).mend();
-        return seated(seat, false, null, null);
+    public RatisLog join(ReplicaContext context) throws IOException {
+        StorageCheck.of(directory.group(context.space())).mend();
+        return newLog(context, false, null, null);
     }
 
-    private RatisLog seated(Seat seat, boolean opens, @Nullable StorageCheck found, @Nullable Doubt doubt) {
-        var here = new HostPeer(id(), address(), seat.clients());
+    private RatisLog newLog(
+            ReplicaContext context, boolean opens, @Nullable StorageCheck found, @Nullable SuspectedReplica doubt) {
+        var here = new HostPeer(id(), address(), context.clients());
         self = here;
-        var log = new RatisLog(seat, this, made -> new HostedGroup(this, made, here, opens, found, doubt));
-        if (groups.putIfAbsent(seat.space(), (HostedGroup) log.group()) != null) {
-            throw new IllegalStateException("space " + seat.space() + " is open already");
+        var log = new RatisLog(context, this, made -> new HostedGroup(this, made, here, opens, found, doubt));
+        if (groups.putIfAbsent(context.space(), (HostedGroup) log.group()) != null) {
+            throw new IllegalStateException("space " + context.space() + " is open already");
         }
-        forgotten.remove(seat.space()); // it's kept again
+        forgotten.remove(context.space()); // it's kept again
         return log;
     }
 

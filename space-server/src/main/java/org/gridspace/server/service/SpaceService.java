@@ -51,7 +51,7 @@ public final class SpaceService {
     private Occupancy occupancy;
     private SpaceClock clock;
     /** Counts up with each begin and end of leading: what was submitted before means nothing afterwards. */
-    private long reign;
+    private long leadership;
 
     private boolean leads;
     private boolean open;
@@ -307,9 +307,9 @@ public final class SpaceService {
         leads = true;
         admission.forget();
         clock = clocks.apply(engine.nowMillis());
-        long mine = ++reign;
+        long mine = ++leadership;
         submit(new ServiceCommand.BeginTerm(engine.secret()), (outcome, now) -> {
-            if (mine == reign) {
+            if (mine == leadership) {
                 open();
             }
         });
@@ -324,7 +324,7 @@ public final class SpaceService {
 
     private void end() {
         leads = false;
-        reign++;
+        leadership++;
         onlookers.forget();
         tickIsOnItsWay = false;
         disarm();
@@ -478,9 +478,9 @@ public final class SpaceService {
 
     private void tick() {
         tickIsOnItsWay = true;
-        long mine = reign;
+        long mine = leadership;
         submit(new ServiceCommand.Tick(), (outcome, now) -> {
-            if (mine == reign) {
+            if (mine == leadership) {
                 tickIsOnItsWay = false;
                 arm();
             }

@@ -38,7 +38,7 @@ class LevelsTest {
         places.forEach(Place::close);
     }
 
-    private void found(int level) throws IOException {
+    private void create(int level) throws IOException {
         places.add(
                 Place.founded(folder(0), space, config -> config.election(CALM).level(level)));
     }
@@ -69,7 +69,7 @@ class LevelsTest {
 
     @Test
     void space_keptByOneHost_risesWhenThatLeads() throws Exception {
-        found(OLDER);
+        create(OLDER);
         assertThat(highest()).isEqualTo(OLDER);
         upgrade(0);
         await().atMost(Place.SOON).until(() -> highest() == Level.NEWEST);
@@ -77,7 +77,7 @@ class LevelsTest {
 
     @Test
     void space_risesWithItsLastHost_notBefore() throws Exception {
-        found(OLDER);
+        create(OLDER);
         add(OLDER);
         add(Level.NEWEST + 1);
         upgrade(0);
@@ -105,7 +105,7 @@ class LevelsTest {
 
     @Test
     void host_thatCantFollow_doesntBecomeAMember() throws Exception {
-        found(Level.NEWEST);
+        create(Level.NEWEST);
         places.get(0).submitAll(1, 1, 0);
         Place older = Place.open(folder(1), config -> config.election(CALM).level(OLDER));
         places.add(older);

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.replication.log.RatisLog;
-import org.gridspace.server.replication.log.Seat;
+import org.gridspace.server.replication.log.ReplicaContext;
 import org.gridspace.server.replication.peers.HostPeer;
 
 /** A host with at most one replica, and the thread of its space. */
@@ -45,7 +45,7 @@ final class Place implements AutoCloseable {
         host.invitations(new Invitations() {
             @Override
             public RatisLog invited(UUID space) throws IOException {
-                log = host.join(seat(space));
+                log = host.join(context(space));
                 RatisLog joined = log;
                 thread.execute(joined::start);
                 return joined;
@@ -76,7 +76,7 @@ final class Place implements AutoCloseable {
     /** A host whose space is begun here, and leads. */
     static Place founded(Path directory, UUID space, UnaryOperator<RaftHostConfig> config) throws IOException {
         Place place = open(directory, config);
-        place.found(space);
+        place.create(space);
         return place;
     }
 
@@ -93,22 +93,22 @@ final class Place implements AutoCloseable {
     }
 
     void reopen(UUID space) throws IOException {
-        log = host.reopen(seat(space));
+        log = host.reopen(context(space));
         thread.execute(log::start);
     }
 
-    void found(UUID space) throws IOException {
+    void create(UUID space) throws IOException {
         begin(space);
         awaitLeading();
     }
 
     void begin(UUID space) throws IOException {
-        log = host.found(seat(space));
+        log = host.create(context(space));
         thread.execute(log::start);
     }
 
-    private Seat seat(UUID space) {
-        return new Seat(
+    private ReplicaContext context(UUID space) {
+        return new ReplicaContext(
                 space,
                 thread,
                 journal,

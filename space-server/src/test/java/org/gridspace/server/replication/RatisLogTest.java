@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.disk.SnapshotFile;
 import org.gridspace.server.replication.disk.SnapshotShelf;
-import org.gridspace.server.replication.log.Seat;
+import org.gridspace.server.replication.log.ReplicaContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -154,7 +154,7 @@ class RatisLogTest {
         }
         try (Place again = Place.open(directory)) {
             assertThat(again.host().spaces()).containsExactly(space);
-            assertThatThrownBy(() -> again.found(space)).hasMessageContaining("exists already");
+            assertThatThrownBy(() -> again.create(space)).hasMessageContaining("exists already");
         }
     }
 
@@ -166,7 +166,7 @@ class RatisLogTest {
             await().atMost(Place.SOON).until(() -> {
                 try {
                     return place.host()
-                                    .reopen(new Seat(
+                                    .reopen(new ReplicaContext(
                                             space, Runnable::run, new Journal(), new SmallFormat(), "", failure -> {}))
                             != null;
                 } catch (IllegalStateException e) {

@@ -289,7 +289,7 @@ class StorageCheckTest {
         WholeFile.delete(current().resolve("members"));
         Files.delete(current().resolve("raft-meta.conf"));
         try (Place place = Place.open(directory)) {
-            place.found(space); // the members are in the log
+            place.create(space); // the members are in the log
             assertThat(place.journal().numbers()).isEqualTo(Place.upTo(COMMANDS));
         }
         WholeFile.delete(members);
@@ -298,7 +298,7 @@ class StorageCheckTest {
         onlyAHeader();
         nothingIsKnownToBeAcknowledged();
         try (Place place = Place.open(directory)) {
-            place.found(space); // nothing is in the log
+            place.create(space); // nothing is in the log
             place.submit(Journal.command(1)).join();
             assertThat(place.journal().numbers()).containsExactly(1L);
         }
@@ -335,7 +335,7 @@ class StorageCheckTest {
         }
         Files.createFile(current().resolve("raft-meta"));
         try (Place place = Place.open(directory)) {
-            place.found(space);
+            place.create(space);
             assertThat(place.journal().numbers()).isEmpty();
         }
     }
@@ -356,7 +356,7 @@ class StorageCheckTest {
         Path group = directory.resolve("groups/" + space);
         Files.move(group, group.resolveSibling(space + ".aside")); // which isn't taken for a space
         try (Place place = Place.open(directory)) {
-            assertThatThrownBy(() -> place.found(space))
+            assertThatThrownBy(() -> place.create(space))
                     .isInstanceOf(StorageDamaged.class)
                     .hasMessageContaining(group + " is damaged: it is gone");
         }

@@ -15,7 +15,7 @@ import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.disk.LogBatch;
 import org.gridspace.server.replication.log.HostServices;
 import org.gridspace.server.replication.log.RatisLog;
-import org.gridspace.server.replication.log.Seat;
+import org.gridspace.server.replication.log.ReplicaContext;
 import org.gridspace.server.replication.log.SpaceMachine;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.junit.jupiter.api.BeforeEach;
@@ -130,10 +130,10 @@ class UncertainLogTest {
 
     @BeforeEach
     void lead() {
-        var seat = new Seat(UUID.randomUUID(), tasks::add, journal, new SmallFormat(), "", failure -> {
+        var context = new ReplicaContext(UUID.randomUUID(), tasks::add, journal, new SmallFormat(), "", failure -> {
             throw new AssertionError(failure);
         });
-        log = new RatisLog(seat, new FakeHost(), ignored -> group);
+        log = new RatisLog(context, new FakeHost(), ignored -> group);
         log.start();
         log.ready();
     }

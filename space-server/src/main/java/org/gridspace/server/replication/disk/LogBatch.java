@@ -15,7 +15,7 @@ public final class LogBatch {
     /** One command. */
     public record Item(Command command, long nowMillis, CommandLog.@Nullable Receiver receiver) {}
 
-    private final long reign;
+    private final long epoch;
     private final boolean marker;
     private final List<Item> items = new ArrayList<>();
     private final List<Runnable> afterwards = new ArrayList<>();
@@ -23,19 +23,19 @@ public final class LogBatch {
     private int size = EntryFormat.BATCH_HEADER;
     private long sentNanos;
 
-    private LogBatch(long reign, boolean marker) {
-        this.reign = reign;
+    private LogBatch(long epoch, boolean marker) {
+        this.epoch = epoch;
         this.marker = marker;
     }
 
-    /** An empty one, to be filled by the leader of this reign. */
-    public static LogBatch gathering(long reign) {
-        return new LogBatch(reign, false);
+    /** An empty one, to be filled by the leader of this epoch. */
+    public static LogBatch gathering(long epoch) {
+        return new LogBatch(epoch, false);
     }
 
-    /** An empty one whose application shows that everything submitted before this reign is settled. */
-    public static LogBatch marker(long reign) {
-        return new LogBatch(reign, true);
+    /** An empty one whose application shows that everything submitted before this epoch is settled. */
+    public static LogBatch marker(long epoch) {
+        return new LogBatch(epoch, true);
     }
 
     /** One that came out of the log. */
@@ -73,9 +73,9 @@ public final class LogBatch {
         return items.isEmpty();
     }
 
-    /** In which reign of this replica it was made; -1 if by somebody else. */
-    public long reign() {
-        return reign;
+    /** In which epoch of this replica it was made; -1 if by somebody else. */
+    public long epoch() {
+        return epoch;
     }
 
     public boolean isMarker() {

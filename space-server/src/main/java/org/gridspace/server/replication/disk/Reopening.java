@@ -6,9 +6,9 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import org.gridspace.server.replication.peers.Doubt;
 import org.gridspace.server.replication.peers.Holding;
 import org.gridspace.server.replication.peers.HostPeer;
+import org.gridspace.server.replication.peers.SuspectedReplica;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param found what there is of it, which Ratis can read
  * @param doubt why it isn't opened yet; null if it is
  */
-public record Reopening(StorageCheck found, @Nullable Doubt doubt) {
+public record Reopening(StorageCheck found, @Nullable SuspectedReplica doubt) {
     private static final Logger LOG = System.getLogger(Reopening.class.getName());
 
     /**
@@ -46,7 +46,8 @@ public record Reopening(StorageCheck found, @Nullable Doubt doubt) {
         accept(found, acceptsLoss);
         List<HostPeer> voters = found.voters();
         directory.members(space, voters);
-        return new Reopening(found, voters.size() > 1 ? Doubt.suspicion(voters, directory.id(), found.last()) : null);
+        return new Reopening(
+                found, voters.size() > 1 ? SuspectedReplica.suspicion(voters, directory.id(), found.last()) : null);
     }
 
     private static Reopening doubtful(HostDirectory directory, UUID space, StorageCheck found) throws IOException {
@@ -62,7 +63,7 @@ public record Reopening(StorageCheck found, @Nullable Doubt doubt) {
                     "space " + space + ": the leader is asked for a new replica, as this one has missed something");
             var kept = new Holding(
                     Holding.State.DOUBTFUL, found.last().term(), found.last().index());
-            return new Reopening(found, new Doubt(voters, directory.id(), kept));
+            return new Reopening(found, new SuspectedReplica(voters, directory.id(), kept));
         }
         LOG.log(Level.WARNING, "space " + space + ": its last moments may be missing here, and nobody else has it");
         directory.trust(space);

@@ -101,7 +101,7 @@ public final class RatisLog implements CommandLog {
     private List<Runnable> beingProven = List.of();
     private long provingSince;
     private long round;
-    private long reign;
+    private long epoch;
     private long number;
     private boolean leads;
     private boolean flushing;
@@ -109,15 +109,15 @@ public final class RatisLog implements CommandLog {
     private volatile int level = Facts.FIRST;
     private volatile boolean closed;
 
-    public RatisLog(Seat seat, HostServices host, Groups groups) {
-        this.space = seat.space();
-        this.thread = seat.thread();
-        this.replica = seat.replica();
-        this.format = seat.format();
-        this.failure = seat.failure();
+    public RatisLog(ReplicaContext context, HostServices host, Groups groups) {
+        this.space = context.space();
+        this.thread = context.thread();
+        this.replica = context.replica();
+        this.format = context.format();
+        this.failure = context.failure();
         this.host = host;
         this.ascent = new Ascent(replica);
-        this.risen = seat.risen();
+        this.risen = context.risen();
         this.writer = UUID.randomUUID().getMostSignificantBits();
         this.machine = new SpaceMachine(this, host.snapshots(space), host.forcesLater());
         this.snapshots = new SnapshotWriter(this, machine, host);
@@ -144,7 +144,7 @@ public final class RatisLog implements CommandLog {
         gathering.add(command, nowMillis, format.encode(command, level), receiver);
         if (gathering.size() >= BATCH_BYTES) {
             sealed.add(gathering);
-            gathering = LogBatch.gathering(reign);
+            gathering = LogBatch.gathering(epoch);
         }
         flushLater();
     }
@@ -200,7 +200,7 @@ public final class RatisLog implements CommandLog {
             LogBatch next = sealed.poll();
             if (next == null) {
                 next = gathering;
-                gathering = LogBatch.gathering(reign);
+                gathering = LogBatch.gathering(epoch);
             }
             send(next);
         }
@@ -222,12 +222,12 @@ public final class RatisLog implements CommandLog {
                 group.write(entries.get(i), new SpaceMachine.EntryMessage(entries.get(i), last ? batch : null))
                         .whenComplete((written, e) -> {
                             if (e != null || !written) {
-                                execute(() -> uncertain(batch.reign(), batch.isMarker()), () -> {});
+                                execute(() -> uncertain(batch.epoch(), batch.isMarker()), () -> {});
                             }
                         });
             } catch (IOException | RuntimeException e) {
                 LOG.log(Level.DEBUG, "space " + space + ": a batch wasn't accepted", e);
-                uncertain(batch.reign(), batch.isMarker());
+                uncertain(batch.epoch(), batch.isMarker());
                 return;
             }
         }
@@ -273,7 +273,7 @@ public final class RatisLog implements CommandLog {
                     Level.WARNING,
                     "space " + space + ": a batch of " + oldest.items().size() + " commands has been on its way for "
                             + PATIENCE_SECONDS + " s");
-            uncertain(oldest.reign(), oldest.isMarker());
+            uncertain(oldest.epoch(), oldest.isMarker());
         } else if (leads && !beingProven.isEmpty() && now - provingSince > PROOF_NANOS) {
             group.forget();
             prove();
@@ -284,8 +284,8 @@ public final class RatisLog implements CommandLog {
     }
 
     /** What became of a batch isn't known. */
-    private void uncertain(long ofReign, boolean marker) {
-        if (closed || ofReign != reign) {
+    private void uncertain(long ofEpoch, boolean marker) {
+        if (closed || ofEpoch != epoch) {
             return;
         }
         if (leads || marker) {
@@ -300,12 +300,12 @@ public final class RatisLog implements CommandLog {
     /** If it leads all the same, a marker shows when everything before is settled. */
     private void leadAgain() {
         if (!closed && !leads && onTheirWay.isEmpty() && group.leads()) {
-            send(LogBatch.marker(reign));
+            send(LogBatch.marker(epoch));
         }
     }
 
     private void follow() {
-        reign++;
+        epoch++;
         drop();
         if (leads) {
             leads = false;
@@ -314,8 +314,8 @@ public final class RatisLog implements CommandLog {
     }
 
     private void lead() {
-        reign++;
-        gathering = LogBatch.gathering(reign);
+        epoch++;
+        gathering = LogBatch.gathering(epoch);
         leads = true;
         ascent.begin();
         replica.leads();
@@ -325,7 +325,7 @@ public final class RatisLog implements CommandLog {
     }
 
     private void drop() {
-        gathering = LogBatch.gathering(reign);
+        gathering = LogBatch.gathering(epoch);
         sealed.clear();
         onTheirWay.clear();
         unproven.clear();
@@ -365,12 +365,12 @@ public final class RatisLog implements CommandLog {
         for (LogBatch.Item item : batch.items()) {
             Outcome outcome = replica.apply(item.command(), item.nowMillis());
             Receiver receiver = item.receiver();
-            if (receiver != null && leads && batch.reign() == reign) {
+            if (receiver != null && leads && batch.epoch() == epoch) {
                 receiver.applied(outcome, item.nowMillis());
             }
         }
         noteLevel();
-        if (batch.reign() == reign) {
+        if (batch.epoch() == epoch) {
             settled(batch);
         }
     }

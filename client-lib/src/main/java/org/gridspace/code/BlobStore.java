@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Where that goes which is too large to travel with each task that has captured it. */
 @FunctionalInterface
-public interface Outlet {
+public interface BlobStore {
     /** From how many bytes on something goes there: what fits into an entry travels with its task, as workers of the release before know nothing else. */
     int LARGE = 7 << 20;
 
     /** For tasks that have to carry everything themselves. */
-    Outlet NONE = content -> null;
+    BlobStore NONE = content -> null;
 
     /** Writes something, the same each time. */
     @FunctionalInterface

@@ -11,7 +11,7 @@ import org.gridspace.server.replication.peers.Holding.State;
 import org.junit.jupiter.api.Test;
 
 /** Whether a replica whose last entries may be missing goes on with what it has. */
-class DoubtTest {
+class SuspectedReplicaTest {
     private final List<String> ids = Stream.generate(() -> UUID.randomUUID().toString())
             .limit(5)
             .sorted()
@@ -21,8 +21,8 @@ class DoubtTest {
         return new Holding(State.DOUBTFUL, term, index);
     }
 
-    private Doubt doubt(int members, int self, Holding kept) {
-        return new Doubt(
+    private SuspectedReplica doubt(int members, int self, Holding kept) {
+        return new SuspectedReplica(
                 ids.subList(0, members).stream()
                         .map(id -> new HostPeer(id, "h:1", "h:2"))
                         .toList(),
@@ -72,7 +72,7 @@ class DoubtTest {
 
     @Test
     void unheard_areTheOtherMembersWithoutAnAnswer() {
-        Doubt doubt = doubt(3, 0, doubtful(1, 5));
+        SuspectedReplica doubt = doubt(3, 0, doubtful(1, 5));
         assertThat(doubt.unheard(Map.of(ids.get(1), doubtful(1, 1))))
                 .extracting(HostPeer::id)
                 .containsExactly(ids.get(2));

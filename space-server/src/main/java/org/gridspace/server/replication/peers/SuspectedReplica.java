@@ -13,14 +13,14 @@ import java.util.Map;
  * @param self this host
  * @param kept what is there
  */
-public record Doubt(List<HostPeer> members, String self, Holding kept) {
-    public Doubt {
+public record SuspectedReplica(List<HostPeer> members, String self, Holding kept) {
+    public SuspectedReplica {
         members = List.copyOf(members);
     }
 
     /** Perhaps there's nothing missing: so many members as make a majority with this host are to say it. */
-    public static Doubt suspicion(List<HostPeer> members, String self, LogEnd last) {
-        return new Doubt(members, self, new Holding(Holding.State.CLOSED, last.term(), last.index()));
+    public static SuspectedReplica suspicion(List<HostPeer> members, String self, LogEnd last) {
+        return new SuspectedReplica(members, self, new Holding(Holding.State.CLOSED, last.term(), last.index()));
     }
 
     public boolean isSuspicion() {
@@ -28,8 +28,8 @@ public record Doubt(List<HostPeer> members, String self, Holding kept) {
     }
 
     /** The same, now that something is known to be missing. */
-    public Doubt confirmed() {
-        return new Doubt(members, self, new Holding(Holding.State.DOUBTFUL, kept.term(), kept.index()));
+    public SuspectedReplica confirmed() {
+        return new SuspectedReplica(members, self, new Holding(Holding.State.DOUBTFUL, kept.term(), kept.index()));
     }
 
     /** The members whose answers are missing. */

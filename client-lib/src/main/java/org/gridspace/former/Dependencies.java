@@ -13,9 +13,9 @@ import org.gridspace.code.TravelRules;
 import org.jspecify.annotations.Nullable;
 
 /** What tasks of one kind need besides their own objects: classes, values of static fields. Thread-safe. */
-final class Luggage {
+final class Dependencies {
     /** Of a task that nothing is known of. */
-    static final Luggage NONE = new Luggage(StaticValues.NOTHING.classes(), Map.of(), Set.of(), null);
+    static final Dependencies NONE = new Dependencies(StaticValues.NOTHING.classes(), Map.of(), Set.of(), null);
 
     private final TaskClasses classes;
     private final Map<String, Set<Member>> plainLambdas;
@@ -26,7 +26,7 @@ final class Luggage {
     private Set<Member> lambdas = Set.of();
     private @Nullable CodeJar jar;
 
-    private Luggage(
+    private Dependencies(
             TaskClasses classes,
             Map<String, Set<Member>> plainLambdas,
             Set<String> usedFields,
@@ -42,7 +42,7 @@ final class Luggage {
      *
      * @throws IllegalArgumentException if a static field that they use has a value that can't travel
      */
-    static Luggage of(TaskClasses classes) {
+    static Dependencies of(TaskClasses classes) {
         TravelRules rules = TravelRules.of(classes);
         var reach = new Reach(rules).from(classes);
         var statics = new StaticValues(reach, rules);
@@ -61,7 +61,7 @@ final class Luggage {
                 }
             }
         }
-        return new Luggage(classes, plain, Set.copyOf(reach.instanceFields()), statics.isEmpty() ? null : statics);
+        return new Dependencies(classes, plain, Set.copyOf(reach.instanceFields()), statics.isEmpty() ? null : statics);
     }
 
     TaskClasses classes() {

@@ -18,7 +18,7 @@ import org.gridspace.server.replication.disk.CommandFormat;
  * @param risen hears, on the space's thread, the space's level when that isn't the first: once it has risen, and whenever it is restored from disk
  * @param failure hears, on the space's thread, that the replica can't go on: its log is closed and the owner gives it up
  */
-public record Seat(
+public record ReplicaContext(
         UUID space,
         Executor thread,
         CommandLog.Replica replica,
@@ -27,7 +27,7 @@ public record Seat(
         IntConsumer risen,
         Consumer<Exception> failure) {
     /** One whose owner isn't interested in levels. */
-    public Seat(
+    public ReplicaContext(
             UUID space,
             Executor thread,
             CommandLog.Replica replica,
