@@ -16,6 +16,13 @@
     <module>bom</module>
     <module>river</module>
     <module>testkit</module>
+    <module>client-lib/protocol</module>
+    <module>client-lib/codec</module>
+    <module>client-lib/shared</module>
+    <module>client-lib/travel</module>
+    <module>client-lib/access</module>
+    <module>client-lib/discovery</module>
+    <module>client-lib/grid</module>
     <module>client-lib</module>
     <module>maven-plugin</module>
     <module>policy</module>
@@ -82,6 +89,13 @@
     <dependencies>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-river</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-protocol</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-codec</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-shared</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-travel</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-access</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-discovery</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-grid</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-maven-plugin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-policy</artifactId><version>${project.version}</version></dependency>
@@ -150,6 +164,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-plugin-plugin</artifactId><version>${maven-plugin-tools.version}</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin>
           <!-- For the IDEs of those who depend on it; `package`, which the launcher runs, makes none. -->

@@ -7,28 +7,33 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>gridspace-client</artifactId>
-  <description>Entry model and codec, wire protocol, the JavaSpace05 proxy, discovery and the grid API</description>
+  <description>The one jar for programs: the JavaSpace05 proxy, discovery and the grid API, with all that they rest on</description>
 
   <dependencies>
+    <!-- With all other parts. Optional, as they move inside: nobody is to have them twice. -->
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-grid</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-river</artifactId></dependency>
-    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
-    <!-- Only for what travels with tasks that log by it: programs bring their own, 1.7 or 2. -->
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
-    <!-- Only for the extension by which the tests of programs use a grid: they bring it. -->
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.eclipse.jdt</groupId><artifactId>ecj</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
+        <!-- Anew each time, and without classes: those of an earlier build would come before the parts'. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <forceCreation>true</forceCreation>
+          <includes><include>META-INF/**</include></includes>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
-          <!-- One jar that needs gridspace-river and nothing else: Kryo's buffers and ASM move inside. -->
+          <!-- One jar that needs gridspace-river and nothing else: its parts, Kryo's buffers and ASM move inside. -->
           <execution>
             <id>self-contained</id>
             <phase>package</phase>
@@ -48,6 +53,7 @@
               </transformers>
               <artifactSet>
                 <includes>
+                  <include>${project.groupId}:gridspace-client-*</include>
                   <include>com.esotericsoftware:kryo</include>
                   <include>org.ow2.asm:*</include>
                 </includes>
@@ -57,6 +63,10 @@
                 <relocation><pattern>org.objectweb.asm</pattern><shadedPattern>org.gridspace.shaded.asm</shadedPattern></relocation>
               </relocations>
               <filters>
+                <filter>
+                  <artifact>${project.groupId}:gridspace-client-*</artifact>
+                  <excludes><exclude>META-INF/**</exclude></excludes>
+                </filter>
                 <filter>
                   <!-- docs/design/encoding.md says why these and no more -->
                   <artifact>com.esotericsoftware:kryo</artifact>
@@ -121,6 +131,29 @@
         </executions>
       </plugin>
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>
+      <plugin>
+        <!-- For the jar of sources, after everything is compiled. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>sources-of-the-parts</id>
+            <phase>post-integration-test</phase>
+            <goals><goal>add-source</goal></goals>
+            <configuration>
+              <sources>
+                <source>protocol/src/main/java</source>
+                <source>codec/src/main/java</source>
+                <source>shared/src/main/java</source>
+                <source>travel/src/main/java</source>
+                <source>access/src/main/java</source>
+                <source>discovery/src/main/java</source>
+                <source>grid/src/main/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId></plugin>
     </plugins>
   </build>

@@ -3,11 +3,18 @@ package org.gridspace;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import org.gridspace.testkit.ArchitectureRules;
 import org.junit.jupiter.api.Test;
 
 class ArchitectureTest extends ArchitectureRules {
     private static final String SESSION = "org.gridspace.client.session";
+
+    /** The library's classes are those of its parts. */
+    @Override
+    protected JavaClasses classesInQuestion() {
+        return product();
+    }
 
     @Test
     void sessions_always_knowNothingOfWhatTheyCarry() {

@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.gridspace</groupId>
+    <artifactId>gridspace-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>gridspace-client-codec</artifactId>
+  <description>Values as bytes, and what may be read back: the fields of entries, object graphs, arguments of remote calls</description>
+
+  <properties>
+    <forkCount>2</forkCount> <!-- these tests compute, and wait for little -->
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-protocol</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-river</artifactId></dependency>
+    <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></dependency>
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

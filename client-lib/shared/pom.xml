@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.gridspace</groupId>
+    <artifactId>gridspace-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>gridspace-client-shared</artifactId>
+  <description>What a running task sees: its job's space, objects that processes share, and the bytecode that makes them so</description>
+
+  <properties>
+    <forkCount>2</forkCount> <!-- these tests compute, and wait for little -->
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-protocol</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-river</artifactId></dependency>
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId></dependency>
+    <!-- Only for the extension by which the tests of programs use a grid: they bring it. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.eclipse.jdt</groupId><artifactId>ecj</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.gridspace</groupId>
+    <artifactId>gridspace-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>gridspace-client-travel</artifactId>
+  <description>What goes with a task: its objects, its program's class path, static fields and surroundings</description>
+
+  <properties>
+    <forkCount>1</forkCount> <!-- these tests compute, and wait for little -->
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-codec</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-shared</artifactId></dependency>
+    <!-- Only for what travels with tasks that log by it: programs bring their own, 1.7 or 2. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>
