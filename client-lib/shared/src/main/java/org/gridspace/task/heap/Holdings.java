@@ -88,7 +88,7 @@ final class Holdings {
 
     private void answer(HeapRound round) {
         heap.fetching().refreshReferences();
-        OwnGarbage.collect(round.isThorough());
+        OwnGarbage.collect(round.isThorough(), count());
 
         List<Long> here = here();
         int from = 0;
@@ -97,6 +97,15 @@ final class Holdings {
             tell(new HeapCustody.Has(round.asked(), here.subList(from, to), to == here.size()));
             from = to;
         } while (from < here.size());
+    }
+
+    private int count() {
+        heap.lock().lock();
+        try {
+            return known.size();
+        } finally {
+            heap.lock().unlock();
+        }
     }
 
     private List<Long> here() {

@@ -109,6 +109,11 @@ final class Known {
         return its;
     }
 
+    /** How many there are, with those that the program has forgotten and the JVM hasn't told of. */
+    int size() {
+        return objects.size() + arrays.size();
+    }
+
     List<Node> all() {
         tidy();
         List<Node> all = new ArrayList<>(arrays.values());

@@ -8,18 +8,28 @@ final class OwnGarbage {
     /** How many times as long as the last one took the program goes on before the next, unless somebody waits for room. */
     private static final int PAUSE = 10;
 
+    /**
+     * What a shared object adds to a collection at most. That part doesn't count: else garbage would put off its own collection, there would be more of it the next
+     * time, and so on until the heap is full.
+     */
+    private static final long NANOS_A_NODE = 2_000;
+
     private static long endNanos = System.nanoTime(); // guarded by the class, as the next
     private static long tookNanos;
 
     private OwnGarbage() {}
 
-    /** Now, or not at all. */
-    static synchronized void collect(boolean isNeeded) {
+    /**
+     * Now, or not at all.
+     *
+     * @param nodes how many shared objects and arrays there are here, forgotten ones too
+     */
+    static synchronized void collect(boolean isNeeded, int nodes) {
         long start = System.nanoTime();
         if (isNeeded || start - endNanos >= PAUSE * tookNanos) {
             System.gc();
             endNanos = System.nanoTime();
-            tookNanos = endNanos - start;
+            tookNanos = Math.max(0, endNanos - start - nodes * NANOS_A_NODE);
         }
     }
 }
