@@ -156,8 +156,12 @@ final class Admission {
         }
     }
 
-    /** Why a task that matched must not run here, nor anywhere: a forgery, or malformed. */
-    Optional<String> refusal(TaskEntry task) {
+    /**
+     * Why a task that matched must not run here, nor anywhere: a forgery, or malformed.
+     *
+     * @param isOwn what {@link #isOwn} has said of it
+     */
+    Optional<String> refusal(TaskEntry task, boolean isOwn) {
         if (task.task == null || task.code == null || task.owner == null || task.sandbox == null) {
             return Optional.of("the task's entry is incomplete");
         }
@@ -166,7 +170,7 @@ final class Admission {
             return Optional.of(
                     "the task demands the sandbox level " + task.sandbox + ", and came to one of level " + level);
         }
-        if (!strangers && !isOwn(task)) {
+        if (!strangers && !isOwn) {
             return Optional.of(
                     isAlone
                             ? "this grid is a program's own, and takes its user's tasks only"

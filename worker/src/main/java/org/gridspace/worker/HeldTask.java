@@ -296,6 +296,11 @@ final class HeldTask {
         return own;
     }
 
+    /** As {@link Held#together}. */
+    void together(Runnable asking) {
+        held.together(asking);
+    }
+
     /** Gives it back. */
     CompletableFuture<Void> release() {
         finish();

@@ -57,107 +57,111 @@ final class Slot implements Runnable {
     public void run() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                HeldTask task = shared.line().take();
-                long start = System.nanoTime();
-                try {
-                    process(task);
-                } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) { // a slot outlives its tasks
-                    LOG.log(Level.ERROR, "A task could not be handled", e);
-                    task.release();
-                } catch (InterruptedException e) {
-                    task.release();
-                    throw e;
-                } finally {
-                    shared.line().done(task, System.nanoTime() - start);
-                    shared.refill().run();
-                }
+                handle(shared.line().take());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the worker ends
         }
     }
 
-    private void process(HeldTask task) throws InterruptedException {
+    private void handle(HeldTask task) throws InterruptedException {
+        long start = System.nanoTime();
+        Runnable ending = task::release;
+        try {
+            ending = process(task);
+        } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) { // a slot outlives its tasks
+            LOG.log(Level.ERROR, "A task could not be handled", e);
+        } finally {
+            leave(task, ending, System.nanoTime() - start);
+        }
+    }
+
+    /** The space hears of this task's end and is asked for the next one in one write. */
+    private void leave(HeldTask task, Runnable ending, long nanos) {
+        task.together(() -> {
+            try {
+                ending.run();
+            } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
+                LOG.log(Level.ERROR, "A task could not be ended", e);
+                task.release();
+            } finally {
+                shared.line().done(task, nanos);
+                shared.refill().run();
+            }
+        });
+    }
+
+    /** Answers what ends the task's hold. */
+    private Runnable process(HeldTask task) throws InterruptedException {
         TaskEntry entry = task.entry();
         UUID jobId = entry.job;
         Integer number = task.numberOfMaster();
         SpaceClient client = task.feed().client();
         if (client == null || task.stopped() != null) {
-            dispose(task);
-            return;
+            return disposing(task);
         }
         if (jobId == null || number == null) {
-            finish(task, null, REFUSAL_LEASE_MILLIS); // no master could ask for its result
-            return;
+            return committing(task, null, REFUSAL_LEASE_MILLIS); // no master could ask for its result
         }
-        Optional<String> refusal = task.java().admission().refusal(entry);
+        Optional<String> refusal = task.java().admission().refusal(entry, task.owner() != null);
         if (refusal.isPresent()) {
             LOG.log(Level.WARNING, "Refuses task " + number + " of job " + jobId + ": " + refusal.get());
-            finish(task, results(task).failure(Kind.REFUSED, refusal.get()), REFUSAL_LEASE_MILLIS);
-            return;
+            return committing(task, results(task).failure(Kind.REFUSED, refusal.get()), REFUSAL_LEASE_MILLIS);
         }
         try {
             Optional<JobRun> job = task.feed().jobs().find(jobId);
             if (job.isEmpty()) {
-                finish(task, null, REFUSAL_LEASE_MILLIS); // its master is gone
-                return;
+                return committing(task, null, REFUSAL_LEASE_MILLIS); // its master is gone
             }
             Long parent = entry.parent;
             if (parent != null) {
                 task.endsWith(Subtasks.afterParent(client, parent));
             }
-            run(task, client, job.get());
+            return run(task, client, job.get());
         } catch (ExecutionException | TimeoutException e) {
             LOG.log(Level.WARNING, "Space " + task.feed() + " doesn't answer: " + e.toString());
-            task.release();
+            return task::release;
         }
     }
 
-    private void run(HeldTask task, SpaceClient client, JobRun job) throws InterruptedException {
+    private Runnable run(HeldTask task, SpaceClient client, JobRun job) throws InterruptedException {
         Runners.Loan loan;
         try {
             loan = shared.runners().borrow(task, client, job);
         } catch (CodeCache.CodeMissing e) {
-            finish(
+            return committing(
                     task,
                     results(task).failure(Kind.FAILED, "its code can't be had: " + e.getMessage()),
                     job.resultLeaseMillis());
-            return;
         } catch (ChildDied e) {
-            finish(task, results(task).death("no child takes its code: ", e), job.resultLeaseMillis());
-            return;
+            return committing(task, results(task).death("no child takes its code: ", e), job.resultLeaseMillis());
         } catch (IOException e) {
             LOG.log(
                     Level.ERROR,
                     "No child can be started, taking no tasks for " + NO_CHILD_PAUSE_MILLIS + " ms: " + e.toString());
             shared.line().pause(NO_CHILD_PAUSE_MILLIS);
-            task.release();
-            return;
+            return task::release;
         }
         try {
-            if (task.begin(loan.runner())) {
-                runIn(loan.runner(), task, client, job);
-            } else {
-                dispose(task);
-            }
+            return task.begin(loan.runner()) ? runIn(loan.runner(), task, client, job) : disposing(task);
         } finally {
             loan.giveBack().run();
             job.use();
         }
     }
 
-    private void runIn(TaskRunner child, HeldTask task, SpaceClient client, JobRun job) throws InterruptedException {
+    private Runnable runIn(TaskRunner child, HeldTask task, SpaceClient client, JobRun job)
+            throws InterruptedException {
         ResultEntry result = resultIn(child, task, client, job);
         if (task.end() == null) {
             OwnerSecret owner = task.owner();
             if (owner != null) { // its master is to know that a worker of its own user's says so
                 ResultProof.add(owner, result);
             }
-            finish(task, result, job.resultLeaseMillis());
-        } else {
-            ResultParts.drop(result, client.pieces(), shared.answers());
-            dispose(task);
+            return committing(task, result, job.resultLeaseMillis());
         }
+        ResultParts.drop(result, client.pieces(), shared.answers());
+        return disposing(task);
     }
 
     private ResultEntry resultIn(TaskRunner child, HeldTask task, SpaceClient client, JobRun job)
@@ -235,26 +239,27 @@ final class Slot implements Runnable {
         };
     }
 
-    /** Ends a task that was stopped, as the reason demands. */
-    private void dispose(HeldTask task) {
+    /** What ends a task that was stopped, as the reason demands. */
+    private Runnable disposing(HeldTask task) {
         HeldTask.Stop why = task.stopped();
         if (why == null) {
-            task.release();
-            return;
+            return task::release;
         }
-        switch (why) {
+        return switch (why) {
             case CANCELLED ->
-                finish(task, results(task).failure(Kind.CANCELLED, "cancelled by its master"), REFUSAL_LEASE_MILLIS);
-            case JOB_OVER -> finish(task, null, REFUSAL_LEASE_MILLIS);
-            case LOST -> {
-                shared.tally().lost();
-                task.finish();
-            }
-            case WORKER_ENDS -> task.release();
-        }
+                committing(
+                        task, results(task).failure(Kind.CANCELLED, "cancelled by its master"), REFUSAL_LEASE_MILLIS);
+            case JOB_OVER -> committing(task, null, REFUSAL_LEASE_MILLIS);
+            case LOST ->
+                () -> {
+                    shared.tally().lost();
+                    task.finish();
+                };
+            case WORKER_ENDS -> task::release;
+        };
     }
 
-    private void finish(HeldTask task, @Nullable ResultEntry result, long leaseMillis) {
-        shared.commits().finish(task, result, leaseMillis);
+    private Runnable committing(HeldTask task, @Nullable ResultEntry result, long leaseMillis) {
+        return () -> shared.commits().finish(task, result, leaseMillis);
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.job.OwnerSecret;
@@ -49,6 +50,10 @@ class AdmissionTest {
         task.task = new byte[] {1};
         task.proof = of.proof(task);
         return task;
+    }
+
+    private static Optional<String> refusal(Admission admission, TaskEntry task) {
+        return admission.refusal(task, admission.isOwn(task));
     }
 
     @Test
@@ -104,7 +109,7 @@ class AdmissionTest {
             task.demand(demand);
             boolean met = List.of(demands.split(" ")).contains(demand.toString());
             assertThat(matches(template, task)).as(level + " " + demand).isEqualTo(met);
-            assertThat(admission.refusal(task).isEmpty())
+            assertThat(refusal(admission, task).isEmpty())
                     .as(level + " " + demand)
                     .isEqualTo(met);
         }
@@ -127,7 +132,7 @@ class AdmissionTest {
         TaskEntry task = task(secret);
         task.sandbox = "vault";
 
-        assertThat(at(SandboxLevel.FULL, config).refusal(task).orElseThrow()).contains("vault");
+        assertThat(refusal(at(SandboxLevel.FULL, config), task).orElseThrow()).contains("vault");
     }
 
     @Test
@@ -150,14 +155,14 @@ class AdmissionTest {
 
     @Test
     void refusal_ofOwnTask_isNone() {
-        assertThat(at(SandboxLevel.JVM, config).refusal(task(secret))).isEmpty();
+        assertThat(refusal(at(SandboxLevel.JVM, config), task(secret))).isEmpty();
     }
 
     @Test
     void refusal_ofTaskThatOnlyClaimsToBeOwn_saysSo() throws Exception {
         OwnerSecret stranger = OwnerSecret.load(folder.resolve("stranger"));
 
-        assertThat(at(SandboxLevel.JVM, config).refusal(task(stranger)).orElseThrow())
+        assertThat(refusal(at(SandboxLevel.JVM, config), task(stranger)).orElseThrow())
                 .contains("owner");
     }
 
@@ -165,7 +170,7 @@ class AdmissionTest {
     void refusal_ofStrangersTaskWhereStrangersAreTaken_isNone() throws Exception {
         OwnerSecret stranger = OwnerSecret.load(folder.resolve("stranger"));
 
-        assertThat(at(SandboxLevel.FULL, config).refusal(task(stranger))).isEmpty();
+        assertThat(refusal(at(SandboxLevel.FULL, config), task(stranger))).isEmpty();
     }
 
     @Test
@@ -173,7 +178,7 @@ class AdmissionTest {
         TaskEntry incomplete = task(secret);
         incomplete.code = null;
 
-        assertThat(at(SandboxLevel.FULL, config).refusal(incomplete).orElseThrow())
+        assertThat(refusal(at(SandboxLevel.FULL, config), incomplete).orElseThrow())
                 .contains("incomplete");
     }
 }

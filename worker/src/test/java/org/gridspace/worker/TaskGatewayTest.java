@@ -189,6 +189,10 @@ class TaskGatewayTest {
         return new Request.Write(number, 0, new NewEntry(type, codec.pack(note).fields(), 600_000));
     }
 
+    private Optional<String> refusal(TaskEntry task) {
+        return admission.refusal(task, admission.isOwn(task));
+    }
+
     @Test
     void asked_whatNoTaskMayAsk_isABrokenProtocol() throws Exception {
         TaskGateway gateway = gateway(UUID.randomUUID(), new Pipe(true));
@@ -271,13 +275,13 @@ class TaskGatewayTest {
         long number = ((Reply.Written) pipe.answer(5)).entryId();
         assertThat(LaterTaskEntry.isSubtask(number)).isFalse();
         TaskEntry subtask = read(TaskEntry.subtask(job, number)).orElseThrow();
-        assertThat(admission.refusal(subtask)).isEmpty();
+        assertThat(refusal(subtask)).isEmpty();
         assertThat(subtask.task).containsExactly(7, 8);
         assertThat(List.of(subtask.code, subtask.owner, subtask.sandbox, subtask.root, subtask.depth))
                 .containsExactly("ab", secret.owner(), "jvm", 1, 1);
         subtask.number = 1; // as if the master had written it
         subtask.subtask = null;
-        assertThat(admission.refusal(subtask)).isPresent();
+        assertThat(refusal(subtask)).isPresent();
         gateway.end();
         await().atMost(SECONDS, TimeUnit.SECONDS)
                 .until(() -> read(TaskEntry.subtask(job, number)).isEmpty());
@@ -300,7 +304,7 @@ class TaskGatewayTest {
                 .get(SECONDS, TimeUnit.SECONDS)
                 .orElseThrow();
         assertThat(subtask.java).isEqualTo(21);
-        assertThat(admission.refusal(subtask.asTask())).isEmpty();
+        assertThat(refusal(subtask.asTask())).isEmpty();
         gateway.end();
         await().atMost(SECONDS, TimeUnit.SECONDS)
                 .until(() -> client.readIfExists(template, 0).future().get().isEmpty());
@@ -315,8 +319,7 @@ class TaskGatewayTest {
         TaskGateway gateway = gateway(forged, pipe);
         gateway.submitted(5, new byte[] {7, 8});
         long number = ((Reply.Written) pipe.answer(5)).entryId();
-        assertThat(admission.refusal(read(TaskEntry.subtask(job, number)).orElseThrow()))
-                .isPresent();
+        assertThat(refusal(read(TaskEntry.subtask(job, number)).orElseThrow())).isPresent();
         gateway.end();
     }
 

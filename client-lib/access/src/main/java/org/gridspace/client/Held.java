@@ -39,6 +39,15 @@ public final class Held<E extends Entry> {
         this.entry = entry;
     }
 
+    /**
+     * Lets what the calling thread asks of this hold's client meanwhile, without waiting for it, leave in one write at the end: a commit and the next take, say.
+     *
+     * @param asking waits for nothing that it asks
+     */
+    public void together(Runnable asking) {
+        session.together(asking);
+    }
+
     /** The entry. */
     public E entry() {
         return entry;

@@ -43,6 +43,9 @@ public final class OwnerSecret {
     private final SecretKeySpec key;
     private final String owner;
 
+    /** With the key in it: finding the algorithm takes longer than a short code does. */
+    private final ThreadLocal<Mac> macs = ThreadLocal.withInitial(this::newMac);
+
     private OwnerSecret(byte[] secret) {
         key = new SecretKeySpec(secret, MAC);
         owner = HexFormat.of().formatHex(mac("owner", new byte[0]), 0, 16);
@@ -190,15 +193,22 @@ public final class OwnerSecret {
     }
 
     private byte[] mac(String purpose, byte[]... parts) {
+        Mac mac = macs.get();
+        mac.reset(); // whatever became of the last use
+        mac.update(("gridspace " + purpose).getBytes(StandardCharsets.US_ASCII));
+        var length = ByteBuffer.allocate(Integer.BYTES);
+        for (byte[] part : parts) {
+            mac.update(length.putInt(0, part.length).array()); // no part runs into the next
+            mac.update(part);
+        }
+        return mac.doFinal();
+    }
+
+    private Mac newMac() {
         try {
             Mac mac = Mac.getInstance(MAC);
             mac.init(key);
-            mac.update(("gridspace " + purpose).getBytes(StandardCharsets.US_ASCII));
-            for (byte[] part : parts) {
-                mac.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, part.length)); // no part runs into the next
-                mac.update(part);
-            }
-            return mac.doFinal();
+            return mac;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java platform has " + MAC, e);
         }

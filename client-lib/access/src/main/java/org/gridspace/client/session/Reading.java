@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ final class Reading {
 
     /** Callers whose answers have come in what is being read. Confined to the thread that has the turn. */
     private final List<Thread> toWake = new ArrayList<>();
+
+    /** Threads that send what they submit later, all at once. */
+    private final Set<Thread> gathering = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable Thread holder;
     private volatile @Nullable Connection connection;
@@ -156,8 +160,26 @@ final class Reading {
         return holder == me ? connection : null;
     }
 
-    /** There is a request that nobody waits for: somebody has to read. */
-    void attend() {
+    /** As {@link Session#together}. */
+    void together(Runnable submitting) {
+        Thread me = Thread.currentThread();
+        gathering.add(me);
+        try {
+            submitting.run();
+        } finally {
+            gathering.remove(me);
+            Connection present = connection;
+            if (present != null) {
+                present.flushSoon();
+            }
+        }
+    }
+
+    /** There is a request that nobody waits for: it has to be sent, and somebody has to read. */
+    void sendSoon(Connection target) {
+        if (gathering.isEmpty() || !gathering.contains(Thread.currentThread()) || target != connection) {
+            target.flushSoon();
+        }
         if (holder == null) {
             synchronized (this) {
                 if (holder == null) {

@@ -291,10 +291,14 @@ public final class Session {
         if (sequence == 0) {
             sink.failed(neverSent());
         } else if (!sink.isAwaited() && target != null) { // else who waits for it will send it
-            target.flushSoon();
-            reading.attend();
+            reading.sendSoon(target);
         }
         return sequence;
+    }
+
+    /** What the calling thread submits meanwhile leaves in one write, at the end. */
+    public void together(Runnable submitting) {
+        reading.together(submitting);
     }
 
     /** Ends the wait of a match; its sink gets the outcome in any case. */
