@@ -62,7 +62,12 @@ final class BatchWrite {
      * @param awaited whether the caller waits for the outcome with {@link Outcomes}, at once
      */
     CompletableFuture<List<SpaceLease>> write(long transaction, boolean awaited) {
-        List<EntryType> types = entries.stream().map(PackedEntry::type).toList();
+        List<EntryType> types = new ArrayList<>(1);
+        for (PackedEntry entry : entries) { // mostly all of one, which is dear to hash
+            if (types.isEmpty() || types.get(types.size() - 1) != entry.type()) {
+                types.add(entry.type());
+            }
+        }
         var numbered = new CompletableFuture<Map<EntryType, Integer>>();
         session.typeIds().withAll(types, numbered::complete, numbered::completeExceptionally);
         List<Part> all = parts();
@@ -140,11 +145,16 @@ final class BatchWrite {
     private CompletableFuture<List<SpaceLease>> write(
             Part part, long transaction, Map<EntryType, Integer> typeIds, boolean awaited) {
         var news = new ArrayList<NewEntry>(part.to - part.from);
+        EntryType type = null;
+        int typeId = 0;
         for (int i = part.from; i < part.to; i++) {
+            PackedEntry entry = entries.get(i);
+            if (entry.type() != type) {
+                type = entry.type();
+                typeId = typeIds.getOrDefault(type, 0);
+            }
             if (leases.get(i) != 0) {
-                PackedEntry entry = entries.get(i);
-                news.add(new NewEntry(
-                        typeIds.getOrDefault(entry.type(), 0), entry.fields(), Durations.lease(leases.get(i))));
+                news.add(new NewEntry(typeId, entry.fields(), Durations.lease(leases.get(i))));
             }
         }
         if (news.isEmpty()) {

@@ -127,8 +127,8 @@ public record EntryType(List<Level> levels) implements Serializable {
     /** How many fields an entry of this type has. */
     public int fieldCount() {
         int count = 0;
-        for (Level level : levels) {
-            count += level.fields().size();
+        for (int i = 0; i < levels.size(); i++) { // asked for each entry: no iterator
+            count += levels.get(i).fields().size();
         }
         return count;
     }

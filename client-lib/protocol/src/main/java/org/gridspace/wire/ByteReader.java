@@ -66,6 +66,10 @@ public abstract class ByteReader<E extends IOException> {
 
     /** A number of 64 bits in its shortest form. */
     public long number() throws E {
+        return at < end && bytes[at] >= 0 ? bytes[at++] : longerNumber();
+    }
+
+    private long longerNumber() throws E {
         long value = 0;
         int shift = 0;
         int b;

@@ -83,12 +83,15 @@ public abstract class ByteWriter {
     /** Writes a number as unsigned LEB128 in its shortest form, 1 to 10 bytes; one below 0 counts as above all others. */
     public void number(long value) {
         ensure(MOST_NUMBER_BYTES);
+        byte[] into = bytes;
+        int at = size;
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
-            bytes[size++] = (byte) (rest | 0x80);
+            into[at++] = (byte) (rest | 0x80);
             rest >>>= 7;
         }
-        bytes[size++] = (byte) rest;
+        into[at] = (byte) rest;
+        size = at + 1;
     }
 
     /** Writes a count and so many numbers. */

@@ -398,8 +398,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
         if (gathered.size() == 0) {
             return;
         }
-        channel.write(Unpooled.wrappedBuffer(gathered.view()), channel.voidPromise());
-        gathered = new WireWriter(FIRST_CAPACITY);
+        ByteBuf bytes = channel.alloc().ioBuffer(gathered.size()).writeBytes(gathered.view());
+        gathered.reset(GATHERED_BYTES);
+        channel.write(bytes, channel.voidPromise());
         if (isUnread(channel, loop.limits().unsentBytes())) {
             LOG.log(Level.WARNING, "closed the connection from " + remote() + ": it doesn't read its replies");
             ended = true;

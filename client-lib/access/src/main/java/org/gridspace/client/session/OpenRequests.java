@@ -104,9 +104,10 @@ final class OpenRequests {
     /** Adds a request and lets the connection send it, if there is one; what can't be sent isn't added. Answers its number. */
     long add(LongFunction<Request> request, long bytes, ReplySink sink, @Nullable Connection target) {
         long sequence = lastSequence + 1;
-        var added = new PendingRequest(request.apply(sequence), sink, bytes, machine.nanoTime());
+        long now = machine.nanoTime();
+        var added = new PendingRequest(request.apply(sequence), sink, bytes, now);
         if (target != null) {
-            transmit(added, target);
+            transmit(added, target, now);
         }
         mayHold |= added.isHold();
         lastSequence = sequence;
@@ -123,22 +124,22 @@ final class OpenRequests {
         acknowledgements.repeat();
         for (PendingRequest request : pending.values()) {
             if (request.isRepeated()) {
-                transmit(request, fresh);
+                transmit(request, fresh, machine.nanoTime());
             }
         }
         addAcknowledgements(fresh);
     }
 
     /** Adds a request to what the connection sends, after the acknowledgements that wait: they travel together. */
-    private void transmit(PendingRequest request, Connection target) {
+    private void transmit(PendingRequest request, Connection target, long nowNanos) {
         if (acknowledgements.isPressing()) {
             addAcknowledgements(target);
         }
-        target.add(request.transmissions == 0 ? request.request : request.again(machine.nanoTime()));
+        target.add(request.transmissions == 0 ? request.request : request.again(nowNanos));
         request.transmissions++;
         request.acknowledgement = acknowledgements.lastNumber();
         request.sentAtMillis = machine.currentTimeMillis();
-        request.sentNanos = machine.nanoTime();
+        request.sentNanos = nowNanos;
         askedAtNanos = request.sentNanos;
     }
 

@@ -164,8 +164,7 @@ final class SocketConnection implements Connection {
 
     private void await(long nanos) throws IOException {
         long millis = nanos == Long.MAX_VALUE ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos + 999_999));
-        selector.select(millis);
-        selector.selectedKeys().clear();
+        selector.select(ready -> {}, millis);
     }
 
     @Override
