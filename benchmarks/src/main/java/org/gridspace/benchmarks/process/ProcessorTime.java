@@ -40,8 +40,32 @@ public final class ProcessorTime {
         return of(Stream.concat(pids.stream(), started).toList());
     }
 
+    /** Of the just-in-time compilers in all that this process has started. */
+    static ProcessorTime ofCompilers() throws IOException {
+        Map<Path, Long> nanos = threads(
+                ProcessHandle.current().descendants().map(ProcessHandle::pid).toList());
+        nanos.keySet().removeIf(thread -> !isCompiler(thread));
+        return new ProcessorTime(nanos);
+    }
+
+    private static boolean isCompiler(Path thread) {
+        try {
+            return Files.readString(thread.resolve("comm")).contains(" CompilerThre"); // Linux cuts the name
+        } catch (IOException e) {
+            return false; // it has ended
+        }
+    }
+
     /** Of these processes. */
     public static ProcessorTime of(Collection<Long> pids) throws IOException {
+        Map<Path, Long> nanos = threads(pids);
+        if (nanos.isEmpty()) {
+            throw new IOException("/proc says nothing about processor time");
+        }
+        return new ProcessorTime(nanos);
+    }
+
+    private static Map<Path, Long> threads(Collection<Long> pids) throws IOException {
         Map<Path, Long> nanos = new HashMap<>();
         for (long pid : pids) {
             try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc", pid + "", "task"))) {
@@ -52,10 +76,7 @@ public final class ProcessorTime {
                 // it has ended
             }
         }
-        if (nanos.isEmpty()) {
-            throw new IOException("/proc says nothing about processor time");
-        }
-        return new ProcessorTime(nanos);
+        return nanos;
     }
 
     private static void read(Path thread, Map<Path, Long> nanos) throws IOException {

@@ -12,6 +12,7 @@ import org.gridspace.benchmarks.peer.Peer;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.Seat;
 import org.gridspace.benchmarks.peer.Unavailable;
+import org.gridspace.benchmarks.process.Compilers;
 import org.gridspace.benchmarks.report.Results;
 import org.gridspace.server.replication.Durability;
 
@@ -142,10 +143,18 @@ public final class Arena implements AutoCloseable {
                 .map(work -> new Work(work.name(), new LinkedHashMap<>(work.bouts())))
                 .toList();
         left.forEach(work -> progress.accept(work.name()));
-        for (int i = warmUp ? -Scale.TURNS : 0; i < rounds; i++) {
-            for (Work work : left) {
-                round(work.name(), work.bouts(), i >= 0);
-            }
+        var compilers = new Compilers();
+        for (int i = 0; warmUp && (i < Scale.TURNS || i < scale.mostWarmingTurns() && !compilers.areDone()); i++) {
+            turn(left, false);
+        }
+        for (int i = 0; i < rounds; i++) {
+            turn(left, true);
+        }
+    }
+
+    private void turn(List<Work> works, boolean counts) throws InterruptedException {
+        for (Work work : works) {
+            round(work.name(), work.bouts(), counts);
         }
     }
 

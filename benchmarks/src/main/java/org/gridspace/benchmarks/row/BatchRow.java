@@ -38,6 +38,7 @@ final class BatchRow implements Row {
 
     @Override
     public List<Target> targets(Scale scale) {
-        return List.of(Target.times(new Metric(WORK, Figure.ENTRIES), TIMES, PeerName.OUTRIGGER));
+        var metric = new Metric(WORK, Figure.ENTRIES);
+        return List.of(Target.times(metric, TIMES, PeerName.OUTRIGGER), Target.times(metric, 1, PeerName.REDIS));
     }
 }

@@ -39,6 +39,7 @@ final class PipelinedRow implements Row {
 
     @Override
     public List<Target> targets(Scale scale) {
-        return List.of(Target.atLeast(new Metric(WORK, Figure.OPERATIONS), LEAST));
+        var metric = new Metric(WORK, Figure.OPERATIONS);
+        return List.of(Target.atLeast(metric, LEAST), Target.times(metric, 1, PeerName.REDIS));
     }
 }

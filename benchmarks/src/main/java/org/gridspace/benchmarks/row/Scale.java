@@ -1,6 +1,7 @@
 package org.gridspace.benchmarks.row;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * How much is done.
@@ -28,6 +29,7 @@ public record Scale(
     /** How many turns a round is cut into. */
     static final int TURNS = 5;
 
+    private static final int MOST_WARMING_ROUNDS = 8;
     private static final long MILLIS_A_START = 100;
     private static final long MILLION = 1_000_000;
 
@@ -67,6 +69,11 @@ public record Scale(
     /** The most entries that a space has. */
     public long most() {
         return levels.get(levels.size() - 1);
+    }
+
+    /** How many turns may go by until the compilers are done; none of a quick run. */
+    int mostWarmingTurns() {
+        return millis < TimeUnit.SECONDS.toMillis(1) ? 0 : MOST_WARMING_ROUNDS * TURNS;
     }
 
     /** How long a turn lasts, where it is bounded by time. */

@@ -12,7 +12,9 @@ import org.gridspace.benchmarks.report.Target;
 /** One client process whose threads write an entry and take one, again and again. */
 final class WriteTakeRow implements Row {
     private static final int[] THREADS = {1, 4, 16};
+    private static final int FEW = 4;
     private static final int MANY = 16;
+    private static final double NEAR_FLOOR = 1.15;
     private static final double TIMES_ALONE = 4;
     private static final double TIMES_MANY = 20;
 
@@ -44,6 +46,9 @@ final class WriteTakeRow implements Row {
         return List.of(
                 Target.times(alone, TIMES_ALONE, PeerName.OUTRIGGER),
                 Target.times(alone, 1, PeerName.REDIS),
+                Target.times(alone, 1 / NEAR_FLOOR, PeerName.TCP),
+                Target.times(new Metric(work(FEW), Figure.OPERATIONS), 1, PeerName.REDIS),
+                Target.times(new Metric(work(MANY), Figure.OPERATIONS), 1, PeerName.REDIS),
                 Target.times(new Metric(work(MANY), Figure.OPERATIONS), TIMES_MANY, PeerName.OUTRIGGER));
     }
 

@@ -20,6 +20,7 @@ import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.ReleasePeer;
 import org.gridspace.benchmarks.peer.Seat;
 import org.gridspace.benchmarks.peer.Unavailable;
+import org.gridspace.benchmarks.process.Compilers;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.process.ProcessorTime;
 import org.gridspace.benchmarks.process.TemporaryFolder;
@@ -36,10 +37,12 @@ import org.jspecify.annotations.Nullable;
 public final class ReleaseRun {
     private static final List<Line> IN_MEMORY = Stream.concat(
                     calls("", Operation.values()),
-                    Stream.of(new Line("trivial task, from submit to get", Order.of("localTasks"), 4)))
+                    Stream.of(new Line("trivial task, from submit to get", Order.of("localTasks"))))
             .toList();
     private static final List<Line> KEPT =
             calls(", kept on disk", Operation.WRITE, Operation.TAKE).toList();
+
+    private static final int MOST_WARMINGS = 8;
 
     private final Path other;
     private final String only;
@@ -52,7 +55,7 @@ public final class ReleaseRun {
     /**
      * How much is done.
      *
-     * @param warmCalls calls of each operation before anything counts
+     * @param warmCalls calls of each operation before anything counts; again while compilers are at work, in a full run
      * @param calls calls of each operation in a turn
      * @param turns how many turns each release has in a pair
      */
@@ -63,12 +66,8 @@ public final class ReleaseRun {
         public static final Effort QUICK = new Effort(800, 800, 1);
     }
 
-    /**
-     * A line of the table, and what clients do for it.
-     *
-     * @param warming how many times the usual calls it takes until the compilers are done with it, in a full run
-     */
-    private record Line(String text, Order order, int warming) {}
+    /** A line of the table, and what clients do for it. */
+    private record Line(String text, Order order) {}
 
     /** One of the two in a pair of runs. */
     private record Side(Seat seat, ClientProcess client) {}
@@ -127,9 +126,7 @@ public final class ReleaseRun {
                         data)) {
             List<Side> sides = new ArrayList<>(List.of(new Side(now, now.client()), new Side(then, then.client())));
             for (Line line : lines) {
-                for (Side side : sides) {
-                    side.client().run(line.order().with("times", warmCalls(line)));
-                }
+                warmUp(sides, line);
             }
             Map<String, Map<PeerName, Double>> millis = new LinkedHashMap<>();
             for (int turn = 0; turn < effort.turns(); turn++) {
@@ -150,8 +147,14 @@ public final class ReleaseRun {
         }
     }
 
-    private long warmCalls(Line line) {
-        return (long) effort.warmCalls() * (effort.equals(Effort.FULL) ? line.warming() : 1);
+    private void warmUp(List<Side> sides, Line line) throws InterruptedException, Unavailable {
+        var compilers = new Compilers();
+        int left = effort.equals(Effort.FULL) ? MOST_WARMINGS : 1;
+        do {
+            for (Side side : sides) {
+                side.client().run(line.order().with("times", effort.warmCalls()));
+            }
+        } while (--left > 0 && !compilers.areDone());
     }
 
     private static Seat seat(PeerName name, List<String> jars, String image, @Nullable Path data)
@@ -167,6 +170,6 @@ public final class ReleaseRun {
 
     private static Stream<Line> calls(String where, Operation... operations) {
         return Stream.of(operations)
-                .map(each -> new Line(each.text() + where, Order.of("calls").with("operation", each.ordinal()), 1));
+                .map(each -> new Line(each.text() + where, Order.of("calls").with("operation", each.ordinal())));
     }
 }
