@@ -36,6 +36,7 @@ final class SpaceFeed {
 
     private final TaskLine line;
     private final ChildJava usual;
+    private final @Nullable Query<LaterTaskEntry> wanted;
     private final List<LaterFeed<?>> later;
     private final GuestFeed guests;
     private final long holdMillis;
@@ -65,6 +66,7 @@ final class SpaceFeed {
             List<LaterJava> later,
             long holdMillis) {
         this.usual = usual;
+        this.wanted = usual.query().orElse(null);
         this.later = rarer(usual, later, holdMillis);
         this.guests = new GuestFeed(this, usual::query, usual, line, holdMillis);
         this.address = address;
@@ -154,15 +156,15 @@ final class SpaceFeed {
         SpaceClient at = null;
         int missing = 0;
         synchronized (this) {
-            int wanted = closed ? 0 : Math.min(MOST_PENDING, line.room());
-            while (asking.size() > wanted) {
+            int room = closed ? 0 : Math.min(MOST_PENDING, line.room());
+            while (asking.size() > room) {
                 PendingMatch<Held<LaterTaskEntry>> one = asking.iterator().next();
                 asking.remove(one);
                 surplus.add(one);
             }
             if (client != null && !closed) {
                 at = client;
-                missing = Math.max(0, wanted - asking.size() - reserved);
+                missing = Math.max(0, room - asking.size() - reserved);
                 reserved += missing;
             }
         }
@@ -190,9 +192,8 @@ final class SpaceFeed {
     }
 
     private void ask(SpaceClient at) {
-        Optional<Query<LaterTaskEntry>> query = usual.query();
         PendingMatch<Held<LaterTaskEntry>> match =
-                query.isEmpty() ? null : at.takeHeldBy(query.get(), Long.MAX_VALUE, holdMillis);
+                wanted == null ? null : at.takeHeldBy(wanted, Long.MAX_VALUE, holdMillis);
         synchronized (this) {
             reserved--;
             if (match == null) {

@@ -15,13 +15,16 @@ import org.gridspace.job.ResultEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a job's results out of the space: {@value #PENDING} takes are always out, so that results stream in without a round
+ * Takes a job's results out of the space: up to {@value #PENDING} takes are out, so that results stream in without a round
  * trip each; a thread of its own reads what came. As a take is asked for again only when its last result has been read, no
  * more than {@value #PENDING} unread results are ever here, but for those that only say where a large one is. Thread-safe.
  */
 final class ResultCollector {
     private static final System.Logger LOG = System.getLogger(ResultCollector.class.getName());
     private static final int PENDING = 32;
+
+    /** So many takes that have found something are replaced at once: a write for each would cost more than a short task does. */
+    private static final int REPLACED_AT_ONCE = 8;
 
     private static final long RETRY_MILLIS = 500;
 
@@ -33,6 +36,7 @@ final class ResultCollector {
     private final LinkedBlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
     private final Thread thread;
     private final Patience patience = new Patience(System.nanoTime()); // confined to the thread
+    private int spent; // confined to the thread
     private volatile boolean stopped;
 
     /**
@@ -82,7 +86,7 @@ final class ResultCollector {
             if (reading != null) {
                 inbox.add(reading);
             }
-            inbox.add(this::ask);
+            inbox.add(this::replace);
         } else if (!stopped) {
             if (failure == null) {
                 inbox.add(this::ask);
@@ -99,6 +103,14 @@ final class ResultCollector {
         } else {
             CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, inbox::add)
                     .execute(this::ask);
+        }
+    }
+
+    private void replace() {
+        if (++spent == REPLACED_AT_ONCE) {
+            for (; spent > 0; spent--) {
+                ask();
+            }
         }
     }
 
