@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntSupplier;
 import org.apache.commons.pool2.BaseKeyedPooledObjectFactory;
 import org.apache.commons.pool2.PooledObject;
@@ -40,6 +42,9 @@ final class ChildRack implements Runners {
     private final StretchCache stretches = StretchCache.ofHeap();
     private final InputCache inputs;
     private final GenericKeyedObjectPool<Binding, JobChild> pool;
+
+    /** Borrowers read, {@link #tidy} writes: the pool doesn't lend a child that it is looking at, and would start another one. */
+    private final ReadWriteLock lending = new ReentrantReadWriteLock();
 
     /**
      * What the tasks of one child have in common.
@@ -94,6 +99,7 @@ final class ChildRack implements Runners {
         OwnerSecret owner = task.owner();
         var binding = new Binding(job, String.valueOf(task.entry().code), client, task.java(), owner);
         JobChild bound;
+        lending.readLock().lockInterruptibly();
         try {
             bound = pool.borrowObject(binding);
         } catch (InterruptedException | IOException | ChildDied | CodeCache.CodeMissing e) {
@@ -103,6 +109,8 @@ final class ChildRack implements Runners {
                 throw unforeseen;
             }
             throw new IOException("the worker ends", e);
+        } finally {
+            lending.readLock().unlock();
         }
         return new Loan(bound.child, () -> {
             bound.isUsed = true;
@@ -193,13 +201,18 @@ final class ChildRack implements Runners {
         pool.getKeys().stream().filter(binding -> binding.job == job).forEach(pool::clear);
     }
 
-    /** Ends children that had nothing to do for half a minute, or died. */
+    /** Ends children that had nothing to do for half a minute, or died; not while one is being started. */
     @Override
     public void tidy() {
+        if (!lending.writeLock().tryLock()) {
+            return;
+        }
         try {
             pool.evict();
         } catch (Exception e) { // evict declares it
             LOG.log(pool.isClosed() ? Level.DEBUG : Level.WARNING, "Idle children stay for now", e);
+        } finally {
+            lending.writeLock().unlock();
         }
     }
 
