@@ -142,13 +142,13 @@
             <goals><goal>add-source</goal></goals>
             <configuration>
               <sources>
-                <source>protocol/src/main/java</source>
-                <source>codec/src/main/java</source>
-                <source>shared/src/main/java</source>
-                <source>travel/src/main/java</source>
-                <source>access/src/main/java</source>
-                <source>discovery/src/main/java</source>
-                <source>grid/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/client-lib/protocol/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/client-lib/codec/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/client-lib/shared/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/client-lib/travel/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/client-lib/access/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/client-lib/discovery/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/client-lib/grid/src/main/java</source>
               </sources>
             </configuration>
           </execution>
