@@ -35,6 +35,7 @@ final class ChildRack implements Runners {
 
     private static final Logger LOG = System.getLogger(ChildRack.class.getName());
     private static final Duration IDLE = Duration.ofSeconds(30);
+    private static final Duration FOR_ROOM = Duration.ofMillis(100);
 
     private final Sandbox usual;
     private final IntSupplier places;
@@ -146,7 +147,11 @@ final class ChildRack implements Runners {
                 if (size() > Math.min(places.getAsInt() + SPARE, usual.children())) { // this one counts already
                     pool.clearOldest();
                 }
-                child = sandbox.borrow();
+                child = sandbox.borrow(FOR_ROOM);
+                while (child == null) { // none was idle, or others were quicker
+                    pool.clearOldest();
+                    child = sandbox.borrow(FOR_ROOM);
+                }
                 child.load(
                         binding.code,
                         jar,

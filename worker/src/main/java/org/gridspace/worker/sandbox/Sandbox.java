@@ -265,6 +265,15 @@ public final class Sandbox implements AutoCloseable {
      */
     public Child borrow() throws IOException, InterruptedException {
         borrowers.acquire();
+        return lend();
+    }
+
+    /** As {@link #borrow()}; null if {@code maxChildren} stay borrowed for that long. */
+    public @Nullable Child borrow(Duration patience) throws IOException, InterruptedException {
+        return borrowers.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS) ? lend() : null;
+    }
+
+    private Child lend() throws IOException, InterruptedException {
         boolean borrowed = false;
         try {
             Child child = pool.borrowObject();
