@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.job.ControlEntry;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.vocabulary.heap.HeapReading;
@@ -36,7 +37,8 @@ public final class NearWorker implements AutoCloseable {
      */
     public static NearWorker start(
             String name, SpaceAddress space, int slots, Function<TaskEntry, TaskRunner> runners) {
-        TaskLine line = Workshop.line(slots, slots + Workshop.MOST_MORE);
+        // None is taken ahead: one that is cancelled before its turn is to leave the program's static fields alone.
+        TaskLine line = Workshop.line(slots, slots + Workshop.MOST_MORE, false);
         var workshop = new Workshop(name, HOLD, line, new OwnRunners(runners), Workshop.answerers());
         workshop.begin();
         workshop.serve(List.of(space), new OwnJava(Admission.ofAll()), List.of());
@@ -46,7 +48,11 @@ public final class NearWorker implements AutoCloseable {
     private record OwnRunners(Function<TaskEntry, TaskRunner> runners) implements Runners {
         @Override
         public Loan borrow(HeldTask task, SpaceClient client, JobRun job) {
-            return new Loan(runners.apply(task.entry()), () -> {});
+            TaskEntry entry = task.entry();
+            if (entry.number != null) { // from its beginning on, as a thread pool's is
+                task.watchedBy(client.read(ControlEntry.cancelTask(job.id(), entry.number), Long.MAX_VALUE));
+            }
+            return new Loan(runners.apply(entry), () -> {});
         }
 
         @Override

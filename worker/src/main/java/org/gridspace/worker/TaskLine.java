@@ -29,6 +29,7 @@ final class TaskLine {
     private final int slots;
     private final int most;
     private final int mostGuests;
+    private final boolean takesAhead;
     private final Set<HeldTask> inHand = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicInteger parents = new AtomicInteger();
@@ -50,6 +51,12 @@ final class TaskLine {
      * @param mostGuests how many more may run of other jobs than those that wait
      */
     TaskLine(int slots, int most, int mostGuests) {
+        this(slots, most, mostGuests, true);
+    }
+
+    /** As above, and says whether short tasks are taken ahead. */
+    TaskLine(int slots, int most, int mostGuests, boolean takesAhead) {
+        this.takesAhead = takesAhead;
         this.slots = slots;
         this.most = most;
         this.mostGuests = mostGuests;
@@ -61,7 +68,7 @@ final class TaskLine {
             return 0;
         }
         int now = places;
-        boolean ahead = typicalNanos < SHORT_NANOS && parents.get() == 0 && (now == slots || now < most);
+        boolean ahead = takesAhead && typicalNanos < SHORT_NANOS && parents.get() == 0 && (now == slots || now < most);
         return ahead ? now + slots * AHEAD_PER_SLOT : now;
     }
 

@@ -48,7 +48,7 @@ public final class WorkerNode implements AutoCloseable {
         this.config = config;
         this.sandbox = sandbox;
         admission = Admission.at(sandbox.level(), sandbox.holdsStrangers(), sandbox.missing(), config);
-        TaskLine line = Workshop.line(config.slots(), sandbox.children());
+        TaskLine line = Workshop.line(config.slots(), sandbox.children(), true);
         ExecutorService answers = Workshop.answerers();
         rack = new ChildRack(sandbox, line::places, answers);
         workshop = new Workshop(id.toString(), config.hold(), line, rack, answers);

@@ -69,10 +69,10 @@ final class Workshop {
     }
 
     /** A line for so many slots, where there's room for so many tasks at a time. */
-    static TaskLine line(int slots, int room) {
+    static TaskLine line(int slots, int room, boolean takesAhead) {
         int more = Math.min(MOST_MORE, room - slots);
         int guests = Math.min(slots, (more + 2) / 4);
-        return new TaskLine(slots, slots + more - guests, guests);
+        return new TaskLine(slots, slots + more - guests, guests, takesAhead);
     }
 
     /** Threads that may be kept waiting. */

@@ -19,6 +19,19 @@ class TaskLineTest {
     }
 
     @Test
+    void room_afterShortTasks_growsOnlyWhereTheyAreTakenAhead() throws InterruptedException {
+        for (boolean takesAhead : new boolean[] {true, false}) {
+            var its = new TaskLine(2, 2, 0, takesAhead);
+            for (int i = 0; i < 20; i++) {
+                its.offer(new HeldTask(null, null, null, null));
+                its.done(its.take(), 1_000);
+            }
+
+            assertThat(its.room()).isEqualTo(takesAhead ? 10 : 2);
+        }
+    }
+
+    @Test
     void room_atFirst_isOnePerSlot() {
         assertThat(new TaskLine(3, 3, 0).room()).isEqualTo(3);
     }

@@ -104,7 +104,7 @@ public interface Grid extends AutoCloseable {
     /**
      * Starts a grid without processes or a sandbox, for debuggers and quick tests: a space in this process, and threads of it that run the tasks. Tasks are
      * packed, travel and come back as on any grid, and what can't travel is refused; but they use the program's own classes, so that breakpoints
-     * hold and static fields are shared with the program.
+     * hold and static fields are shared with the program. What they ask of the space is paced as on a worker.
      *
      * @throws GridUnavailable if gridspace-local isn't on the class path
      */
