@@ -30,8 +30,14 @@ final class WorkerClassPath {
         "com.github.benmanes.caffeine.cache.AsyncCache",
     };
 
-    /** Libraries that the client has inside when it is a jar, and beside it when it's a folder of classes. */
+    /** Parts and libraries that the client has inside when it is a jar, and beside it when it's folders of classes. */
     private static final String[] WELCOME = {
+        "org.gridspace.wire.Request",
+        "org.gridspace.codec.EntryCodec",
+        "org.gridspace.task.GridCallable",
+        "org.gridspace.travel.ProgramPath",
+        "org.gridspace.client.SpaceClient",
+        "org.gridspace.discovery.GridNetwork",
         "com.esotericsoftware.kryo.Kryo",
         "com.esotericsoftware.minlog.Log",
         "com.esotericsoftware.reflectasm.FieldAccess",

@@ -15,15 +15,20 @@ import java.security.CodeSource;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.child.ChildMain;
+import org.gridspace.codec.EntryCodec;
+import org.gridspace.entry.PackedEntry;
 import org.gridspace.task.GridCallable;
+import org.gridspace.travel.TaskParts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,8 +85,13 @@ final class ChildClasses {
     /** Collects them from this program's class path. */
     static ChildClasses collect() throws IOException {
         ChildClasses classes = new ChildClasses();
-        for (Class<?> member : List.of(ChildMain.class, GridCallable.class)) {
-            classes.collect(codeOf(member));
+        Set<Path> places = new LinkedHashSet<>(); // the client's parts are one jar, or a folder each
+        for (Class<?> member :
+                List.of(ChildMain.class, GridCallable.class, PackedEntry.class, EntryCodec.class, TaskParts.class)) {
+            places.add(codeOf(member));
+        }
+        for (Path place : places) {
+            classes.collect(place);
         }
         for (String name : ENTRIES) {
             classes.codec.put(name + SUFFIX, bytes(name + SUFFIX));
