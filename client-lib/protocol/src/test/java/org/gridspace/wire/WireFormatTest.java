@@ -24,11 +24,15 @@ class WireFormatTest {
 
     @Test
     void samples_nameEveryMessage() {
-        assertThat(Stream.concat(Samples.requests().values().stream(), Samples.requestsSince2().values().stream())
-                        .map(Object::getClass))
+        assertThat(Stream.of(Samples.requests(), Samples.requestsSince2(), Samples.requestsSince3())
+                        .flatMap(samples -> samples.values().stream())
+                        .map(Object::getClass)
+                        .distinct())
                 .containsExactlyInAnyOrder(messages(Request.class));
-        assertThat(Stream.concat(Samples.replies().values().stream(), Samples.repliesSince2().values().stream())
-                        .map(Object::getClass))
+        assertThat(Stream.of(Samples.replies(), Samples.repliesSince2(), Samples.repliesSince3())
+                        .flatMap(samples -> samples.values().stream())
+                        .map(Object::getClass)
+                        .distinct())
                 .containsExactlyInAnyOrder(messages(Reply.class));
     }
 
