@@ -10,8 +10,8 @@
   <description>The one jar for programs: the JavaSpace05 proxy, discovery and the grid API, with all that they rest on</description>
 
   <dependencies>
-    <!-- With all other parts. They move inside, and out of the POM that others see. -->
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-grid</artifactId></dependency>
+    <!-- With all other parts. Optional, as they move inside: nobody is to have them twice. -->
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-grid</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-river</artifactId></dependency>
     <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId></dependency>
