@@ -58,7 +58,7 @@ public final class TaskSerializer {
         } catch (NotSerializableException e) {
             throw new IllegalArgumentException(CapturePath.explain(task, String.valueOf(e.getMessage())), e);
         } catch (GridException e) {
-            throw e; // of the blobs
+            throw e; // of the blob store
         } catch (IOException | RuntimeException e) {
             throw new IllegalArgumentException(CapturePath.nameOf(task) + " can't travel: " + e, e);
         } catch (StackOverflowError e) {
