@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.gridspace.client.piece.PieceOutput;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.client.piece.StoredBytes;
@@ -24,6 +22,7 @@ import org.gridspace.job.ResultEntry;
 import org.gridspace.server.net.Limits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.testkit.LiveFolder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,10 +78,8 @@ class LargeResultsTest {
         return result;
     }
 
-    private long files() throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(Files::isRegularFile).count();
-        }
+    private long files() {
+        return LiveFolder.files(folder).size();
     }
 
     @Test

@@ -7,10 +7,10 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 import net.jini.core.lease.Lease;
 import net.jini.space.JavaSpace05;
 import org.gridspace.console.process.KeptGrid.Kept;
+import org.gridspace.testkit.LiveFolder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,13 +33,11 @@ class RestartTest {
         grid.close();
     }
 
-    private Path log(String name) throws IOException {
-        try (Stream<Path> files = Files.walk(grid.data(name).resolve("groups"))) {
-            return files.filter(file -> file.getFileName().toString().startsWith("log_"))
-                    .sorted()
-                    .reduce((first, last) -> last)
-                    .orElseThrow();
-        }
+    private Path log(String name) {
+        return LiveFolder.files(grid.data(name).resolve("groups")).stream()
+                .filter(file -> file.getFileName().toString().startsWith("log_"))
+                .reduce((first, last) -> last)
+                .orElseThrow();
     }
 
     private static long end(Path log) throws IOException {

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.PieceInput;
 import org.gridspace.client.piece.PieceOutput;
@@ -20,6 +18,7 @@ import org.gridspace.client.piece.StoredBytes;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.client.session.PieceLine;
 import org.gridspace.server.piece.PieceDesk;
+import org.gridspace.testkit.LiveFolder;
 import org.gridspace.vocabulary.PieceName;
 import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
@@ -78,10 +77,8 @@ class PiecesOverTheWireTest {
         }
     }
 
-    private long files() throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(Files::isRegularFile).count();
-        }
+    private long files() {
+        return LiveFolder.files(folder).size();
     }
 
     @Test
@@ -165,10 +162,8 @@ class PiecesOverTheWireTest {
                 PieceDesk.Visitor visitorOfLate = late.visitor(() -> List.of(endpoint(other)))) {
             assertThat(ask(visitor, new PieceRequest.Put(1, name, bytes))).isEqualTo(new Reply.Done(1));
             Reply found = ask(visitorOfLate, new PieceRequest.Get(2, name));
-            assertThat(found)
-                    .isInstanceOfSatisfying(
-                            Reply.PieceIs.class,
-                            piece -> assertThat(piece.bytes()).isEqualTo(bytes));
+            assertThat(found).isInstanceOfSatisfying(Reply.PieceIs.class, piece -> assertThat(piece.bytes())
+                    .isEqualTo(bytes));
         }
     }
 

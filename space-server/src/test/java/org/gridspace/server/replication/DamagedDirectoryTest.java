@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.gridspace.server.replication.disk.SnapshotShelf;
+import org.gridspace.testkit.LiveFolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,18 +76,9 @@ class DamagedDirectoryTest {
 
     /** A directory as it is while its host is at work: so it is when that is killed. The mark stays the same file, which tells the directory from copies. */
     private static Path copy(Path from, Path to) throws IOException {
-        try (Stream<Path> all = Files.walk(from)) {
-            for (Path file : all.sorted().toList()) {
-                Path target = to.resolve(from.relativize(file).toString());
-                if (Files.isDirectory(file)) {
-                    Files.createDirectories(target);
-                } else if (file.endsWith("mark")) {
-                    Files.createLink(target, file);
-                } else {
-                    Files.copy(file, target);
-                }
-            }
-        }
+        LiveFolder.copy(from, to);
+        Files.delete(to.resolve("mark"));
+        Files.createLink(to.resolve("mark"), from.resolve("mark"));
         return to;
     }
 
@@ -257,10 +249,8 @@ class DamagedDirectoryTest {
                 for (Path host : hosts) {
                     places.add(start(host, space.space(), age::config));
                 }
-                await(done)
-                        .atMost(Place.SOON)
-                        .until(() -> places.stream()
-                                .anyMatch(place -> place.journal().isLeading()));
+                await(done).atMost(Place.SOON).until(() -> places.stream()
+                        .anyMatch(place -> place.journal().isLeading()));
                 assertThat(leader(places).journal().numbers()).as(done).isEqualTo(Place.upTo(space.count()));
             } finally {
                 places.forEach(Place::close);

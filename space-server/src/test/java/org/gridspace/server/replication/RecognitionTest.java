@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.gridspace.server.replication.disk.HostDirectory;
 import org.gridspace.server.replication.disk.HostTaken;
 import org.gridspace.server.replication.peers.Facts;
@@ -22,6 +20,7 @@ import org.gridspace.server.replication.peers.Greeting;
 import org.gridspace.server.replication.peers.Holding;
 import org.gridspace.server.replication.peers.HostLine;
 import org.gridspace.server.replication.peers.HostPeer;
+import org.gridspace.testkit.LiveFolder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,24 +56,10 @@ class RecognitionTest {
         places.set(i, Place.reopened(folder(i), space, RecognitionTest::calm));
     }
 
-    /** As {@code cp -r} does it; the lock of a directory in use isn't opened. */
-    private static Path copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            files.filter(file -> !file.endsWith("lock")).forEach(file -> {
-                try {
-                    Files.copy(file, to.resolve(from.relativize(file).toString()));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        }
-        return to;
-    }
-
     @Test
     void copy_besideItsOriginal_isRefusedWhetherThatRunsOrNot() throws Exception {
         founded();
-        Path copy = copy(folder(0), folder(1));
+        Path copy = LiveFolder.copy(folder(0), folder(1));
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> Place.open(copy))
                     .isInstanceOf(HostTaken.class)
@@ -87,7 +72,7 @@ class RecognitionTest {
     @Test
     void copy_whoseOriginalIsAtWorkWhereItCannotBeSeen_isRefused() throws Exception {
         Place original = founded();
-        Path copy = copy(folder(0), folder(1));
+        Path copy = LiveFolder.copy(folder(0), folder(1));
         Place.rewrite(copy.resolve("mark"), text -> text.replaceAll("place=.*", "place=/elsewhere"));
         assertThatThrownBy(() -> Place.open(copy))
                 .isInstanceOf(HostTaken.class)
@@ -118,7 +103,7 @@ class RecognitionTest {
         places.get(0).submitAll(1, 10, 0);
         places.get(1).awaitCount(10);
         places.get(1).close();
-        Path backup = copy(folder(1), directory.resolve("backup"));
+        Path backup = LiveFolder.copy(folder(1), directory.resolve("backup"));
         reopen(1);
         places.get(1).awaitCount(10);
         places.get(2).close();
@@ -127,7 +112,7 @@ class RecognitionTest {
         places.get(0).close();
 
         Files.move(folder(1), directory.resolve("lost"));
-        takeForOriginal(copy(backup, folder(1)));
+        takeForOriginal(LiveFolder.copy(backup, folder(1)));
         reopen(1);
         reopen(2);
         await().atMost(Place.SOON).until(() -> Files.exists(folder(1).resolve("groups/" + space + "/doubtful")));
@@ -196,15 +181,14 @@ class RecognitionTest {
 
     /** Until what is written has another time than the file: a copy made in the same tick of the file system's clock couldn't be told from it. */
     private void awaitLater(Path file) {
-        await().pollInterval(Duration.ofMillis(1))
-                .until(() -> !Files.getAttribute(file, "unix:ctime")
-                        .equals(Files.getAttribute(Files.write(directory.resolve("tick"), new byte[1]), "unix:ctime")));
+        await().pollInterval(Duration.ofMillis(1)).until(() -> !Files.getAttribute(file, "unix:ctime")
+                .equals(Files.getAttribute(Files.write(directory.resolve("tick"), new byte[1]), "unix:ctime")));
     }
 
     @Test
     void twins_thatMeetAtWork_theCopyGivesWayThoughItsOriginalWasStartedLater() throws Exception {
         keep(UUID.randomUUID());
-        Path copy = copy(folder(0), directory.resolve("copy"));
+        Path copy = LiveFolder.copy(folder(0), directory.resolve("copy"));
         Files.move(folder(0), folder(1)); // where the copy can't see it
         try (HostDirectory copied = HostDirectory.take(copy);
                 HostDirectory original = HostDirectory.take(folder(1))) {
@@ -238,7 +222,7 @@ class RecognitionTest {
     void copy_ofADirectoryWithOthersSpaces_isDoubtful() throws Exception {
         UUID own = UUID.randomUUID();
         keep(own);
-        Path copy = copy(folder(0), directory.resolve("copy"));
+        Path copy = LiveFolder.copy(folder(0), directory.resolve("copy"));
         Files.move(folder(0), folder(1));
         try (HostDirectory moved = HostDirectory.take(folder(1));
                 HostDirectory copied = HostDirectory.take(copy)) {
