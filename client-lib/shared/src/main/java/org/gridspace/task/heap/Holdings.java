@@ -88,7 +88,7 @@ final class Holdings {
 
     private void answer(HeapRound round) {
         heap.fetching().refreshReferences();
-        OwnGarbage.collect(round.isThorough(), count());
+        OwnGarbage.OF_THIS_JVM.collect(round.isThorough(), count());
 
         List<Long> here = here();
         int from = 0;

@@ -1,5 +1,7 @@
 package org.gridspace.task.heap;
 
+import java.util.function.LongSupplier;
+
 /**
  * Has this JVM collect its garbage: until then nobody knows which shared objects the program has forgotten, and one that is idle would never find out. That stops the program, so it's done for a small
  * share of the time only. One for the JVM, as its collector is. Thread-safe.
@@ -14,21 +16,29 @@ final class OwnGarbage {
      */
     private static final long NANOS_A_NODE = 2_000;
 
-    private static long endNanos = System.nanoTime(); // guarded by the class, as the next
-    private static long tookNanos;
+    static final OwnGarbage OF_THIS_JVM = new OwnGarbage(System::nanoTime, System::gc);
 
-    private OwnGarbage() {}
+    private final LongSupplier clockNanos;
+    private final Runnable collector;
+    private long endNanos; // guarded by this, as the next
+    private long tookNanos;
+
+    OwnGarbage(LongSupplier clockNanos, Runnable collector) {
+        this.clockNanos = clockNanos;
+        this.collector = collector;
+        this.endNanos = clockNanos.getAsLong();
+    }
 
     /**
      * Now, or not at all.
      *
      * @param nodes how many shared objects and arrays there are here, forgotten ones too
      */
-    static synchronized void collect(boolean isNeeded, int nodes) {
-        long start = System.nanoTime();
+    synchronized void collect(boolean isNeeded, int nodes) {
+        long start = clockNanos.getAsLong();
         if (isNeeded || start - endNanos >= PAUSE * tookNanos) {
-            System.gc();
-            endNanos = System.nanoTime();
+            collector.run();
+            endNanos = clockNanos.getAsLong();
             tookNanos = Math.max(0, endNanos - start - nodes * NANOS_A_NODE);
         }
     }
