@@ -53,6 +53,8 @@
     <caffeine.version>3.3.1</caffeine.version>
     <commons-pool2.version>2.13.1</commons-pool2.version>
     <ecj.version>3.47.0</ecj.version>
+    <elytron.version>2.6.4.Final</elytron.version>
+    <jboss-logging.version>3.5.3.Final</jboss-logging.version>
     <fastutil.version>8.5.18</fastutil.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
@@ -122,6 +124,13 @@
         <version>${caffeine.version}</version>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions> <!-- annotations only -->
       </dependency>
+      <dependency>
+        <groupId>org.wildfly.security</groupId>
+        <artifactId>wildfly-elytron-x500-cert</artifactId>
+        <version>${elytron.version}</version>
+        <exclusions><exclusion><groupId>org.jboss.logging</groupId><artifactId>*</artifactId></exclusion></exclusions> <!-- with what only its own build needs -->
+      </dependency>
+      <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>${jboss-logging.version}</version></dependency>
       <dependency><groupId>it.unimi.dsi</groupId><artifactId>fastutil-core</artifactId><version>${fastutil.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
@@ -201,6 +210,7 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <environmentVariables><GRIDSPACE_KEYS>none</GRIDSPACE_KEYS></environmentVariables> <!-- whatever grid this machine has joined -->
             <systemPropertyVariables>
               <gridspace.test.reports>${project.build.directory}/surefire-reports</gridspace.test.reports>
               <gridspace.test.machine>${maven.multiModuleProjectDirectory}/testkit/target/machine.lock</gridspace.test.machine>

@@ -18,6 +18,8 @@
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-tracker</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-worker</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.wildfly.security</groupId><artifactId>wildfly-elytron-x500-cert</artifactId></dependency>
+    <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <!-- provided: not part of the distribution -->
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>provided</scope></dependency>

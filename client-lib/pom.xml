@@ -120,6 +120,8 @@
                     <include>org/gridspace/entry/**</include>
                     <include>org/gridspace/failure/**</include>
                     <include>org/gridspace/jeri/**</include>
+                    <include>org/gridspace/keys/**</include>
+                    <include>org/gridspace/disk/UserFolder.class</include>
                     <include>org/gridspace/vocabulary/**</include>
                     <include>org/gridspace/wire/**</include>
                     <include>org/gridspace/shaded/kryo/**</include>

@@ -27,10 +27,12 @@ class ArchitectureTest extends ArchitectureRules {
                         SESSION,
                         "org.gridspace.entry",
                         "org.gridspace.failure",
+                        "org.gridspace.keys",
                         "org.gridspace.vocabulary",
                         "org.gridspace.wire",
                         "net.jini.core..",
                         "org.jspecify..",
+                        "javax.net.ssl",
                         "java..")
                 .check(classesInQuestion());
     }

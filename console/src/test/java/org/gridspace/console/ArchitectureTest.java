@@ -2,14 +2,34 @@ package org.gridspace.console;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import java.io.ObjectInputStream;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.logging.log4j.Logger;
 import org.gridspace.console.command.GridCommand;
 import org.gridspace.testkit.ArchitectureRules;
 import org.junit.jupiter.api.Test;
 
 class ArchitectureTest extends ArchitectureRules {
+    private static final String IN_THE_SANDBOX = "runs in the sandbox, on its own job's bytes";
+    private static final String OWN_BYTES = "reads what this process, or one that it has started, has written";
+    private static final Map<String, String> WITHOUT_FILTER = Map.of(
+            "child.TaskInput", IN_THE_SANDBOX,
+            "child.grid.States$JobInput", IN_THE_SANDBOX,
+            "parcel.Parcel", IN_THE_SANDBOX,
+            "parcel.Fetched", IN_THE_SANDBOX,
+            "child.Warmth", OWN_BYTES,
+            "codec.rmi.RemoteObject", OWN_BYTES,
+            "verify.client.ClientProgram", OWN_BYTES,
+            "verify.processes.Client", OWN_BYTES,
+            "graph.CustomInput", "reads no stream: it hands on what the graph's reader has let through",
+            "code.result.LoaderInput", "is given its filter by whoever reads a result");
+
     @Override
     protected JavaClasses classesInQuestion() {
         return product();
@@ -25,6 +45,23 @@ class ArchitectureTest extends ArchitectureRules {
                 .beDeclaredInClassesThat()
                 .areAssignableTo(GridCommand.class)
                 .check(product());
+    }
+
+    /** Whatever makes objects of bytes sets a filter, or is named here with the reason why it needs none. */
+    @Test
+    void objectStreams_everywhere_haveAFilterOrAReason() {
+        Set<String> unfiltered = new TreeSet<>();
+        for (JavaClass each : product()) {
+            boolean reads = each.getConstructorCallsFromSelf().stream()
+                    .anyMatch(call -> call.getTargetOwner().isAssignableTo(ObjectInputStream.class)
+                            && !call.getTargetOwner().getPackageName().startsWith("org.gridspace"));
+            boolean filters = each.getMethodCallsFromSelf().stream()
+                    .anyMatch(call -> call.getName().equals("setObjectInputFilter"));
+            if (reads && !filters) {
+                unfiltered.add(each.getName().replace("org.gridspace.", ""));
+            }
+        }
+        assertThat(unfiltered).containsExactlyInAnyOrderElementsOf(WITHOUT_FILTER.keySet());
     }
 
     @Test

@@ -60,7 +60,7 @@ class GridspaceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"node", "keys"})
+    @ValueSource(strings = {"node", "shares"})
     void execute_commandThatIsNotThereYet_isUnknown(String command) {
         Ran ran = Ran.gridspace(command);
         assertThat(ran.exitCode()).isEqualTo(2);

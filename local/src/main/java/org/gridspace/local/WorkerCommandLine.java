@@ -8,13 +8,20 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.LocalOptions;
+import org.gridspace.keys.Keys;
 
 /** How a worker process is started: this process's Java, and only the jars that a worker needs. */
 final class WorkerCommandLine {
     /** Properties that a worker process takes over from this one. */
-    private static final List<String> INHERITED =
-            List.of("gridspace.sandbox.image", "gridspace.home", "gridspace.log.level", "java.io.tmpdir");
+    private static final List<String> INHERITED = List.of(
+            "gridspace.sandbox.image",
+            "gridspace.home",
+            Keys.PROPERTY,
+            ConnectOptions.INSECURE_NETWORK,
+            "gridspace.log.level",
+            "java.io.tmpdir");
 
     private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(G1|Z|Shenandoah|Parallel)GC");
 

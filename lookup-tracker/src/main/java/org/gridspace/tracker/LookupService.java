@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import net.jini.constraint.BasicMethodConstraints;
 import net.jini.core.constraint.InvocationConstraint;
@@ -31,11 +32,16 @@ import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GuardedCalls;
 import org.gridspace.discovery.JeriExport;
+import org.gridspace.discovery.JeriReference;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.Peer;
 import org.gridspace.discovery.RiverConfiguration;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.TrackerChoice;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
 import org.jspecify.annotations.Nullable;
 
 /** A tracker's Reggie: its settings, how it lists itself, and what follows when it is administered. Thread-safe. */
@@ -46,6 +52,29 @@ final class LookupService implements EmbeddedRegistrar.Administered {
     private static final int DISCOVERY_MILLIS = 5_000;
     private static final long STOP_MILLIS = 3_000;
     private static final long LAST_CALLS_MILLIS = 1_000;
+
+    /** All other methods are for administrators. */
+    private static final Set<String> FOR_MEMBERS = Set.of(
+            "register",
+            "lookup",
+            "notify",
+            "getEntryClasses",
+            "getFieldValues",
+            "getServiceTypes",
+            "getLocator",
+            "getMemberGroups",
+            "getAdmin",
+            "getProxyVerifier",
+            "getServiceProxy",
+            "addAttributes",
+            "modifyAttributes",
+            "setAttributes",
+            "cancelServiceLease",
+            "renewServiceLease",
+            "cancelEventLease",
+            "renewEventLease",
+            "renewLeases",
+            "cancelLeases");
 
     private final String host;
     private final TrackerSockets sockets;
@@ -89,7 +118,9 @@ final class LookupService implements EmbeddedRegistrar.Administered {
         NetworkInterface nic = NetworkInterface.getByInetAddress(InetAddress.getByName(host));
         InvocationConstraint patience = new UnicastSocketTimeout(DISCOVERY_MILLIS);
         Map<String, Object> entries = new HashMap<>();
-        entries.put(REGGIE + "serverExporter", JeriExport.on(config.host(), method -> true, "notify"::equals));
+        entries.put(
+                REGGIE + "serverExporter",
+                JeriExport.on(config.host(), "notify"::equals, LookupService::requireAllowed));
         entries.put(REGGIE + "listenerPreparer", (ProxyPreparer) LookupService::guarded);
         entries.put(REGGIE + "recoveredListenerPreparer", (ProxyPreparer) LookupService::guarded);
         entries.put(REGGIE + "serverSocketFactory", sockets.incoming());
@@ -112,14 +143,24 @@ final class LookupService implements EmbeddedRegistrar.Administered {
         return new RiverConfiguration(entries);
     }
 
+    private static void requireAllowed(Member member, String method) {
+        if (!FOR_MEMBERS.contains(method) && !member.roles().contains(Role.ADMIN)) {
+            throw new PolicyDenied(member + " may not administer the tracker: that needs the role admin");
+        }
+    }
+
     /** Jini's multicast groups are of IPv4. */
-    private static boolean hasIpv4(NetworkInterface nic) {
-        return nic.inetAddresses().anyMatch(Inet4Address.class::isInstance);
+    private static boolean hasIpv4(@Nullable NetworkInterface nic) {
+        return nic != null && nic.inetAddresses().anyMatch(Inet4Address.class::isInstance);
     }
 
     /** A listener that is called as strangers are. */
     private static Object guarded(Object listener) throws RemoteException {
         var stub = (RemoteEventListener) listener;
+        if (Keys.ofProcess() != null && !JeriReference.isForMembers(stub)) {
+            throw new RemoteException(
+                    "a tracker with keys calls no listener in the clear: export it with org.gridspace.jeri.GuardedExport");
+        }
         return RmiListener.isStub(stub) ? RmiListener.of(stub) : GuardedCalls.guard(stub, RemoteEventListener.class);
     }
 

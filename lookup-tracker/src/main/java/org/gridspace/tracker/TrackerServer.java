@@ -19,14 +19,14 @@ import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.Registrations;
 import org.gridspace.discovery.RiverLogging;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.keys.KeyDesk;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A running tracker: Reggie, found by unicast and multicast discovery, and its HTTP pages. Everything is bound to the one
  * host. Nothing that members register is ever turned into an object here. Thread-safe.
  *
- * <p>Whoever can reach it may administer it, its end included, as he may register what he likes. Without {@code --insecure-network} that is everybody on this machine and
- * nobody else.
+ * <p>With keys, members may register and look up, and those with the role admin may administer it. Without, whoever reaches it may do all of that.
  */
 public final class TrackerServer implements AutoCloseable {
     private static final Logger LOG = System.getLogger(TrackerServer.class.getName());
@@ -55,18 +55,28 @@ public final class TrackerServer implements AutoCloseable {
      * @throws IOException if the data directory can't be used
      */
     public static TrackerServer start(TrackerConfig config) throws IOException {
+        return start(config, null);
+    }
+
+    /**
+     * As {@link #start(TrackerConfig)}.
+     *
+     * @param desk the grid's authority, if it's on this machine: members join and are renewed here then
+     */
+    public static TrackerServer start(TrackerConfig config, @Nullable KeyDesk desk) throws IOException {
         RiverLogging.quiet();
         Deque<Closing> closings = new ArrayDeque<>();
         try {
-            return start(config, closings);
+            return start(config, desk, closings);
         } catch (IOException | RuntimeException e) {
             close(closings);
             throw e;
         }
     }
 
-    private static TrackerServer start(TrackerConfig config, Deque<Closing> closings) throws IOException {
-        TrackerSockets sockets = new TrackerSockets(config.host(), config.port());
+    private static TrackerServer start(TrackerConfig config, @Nullable KeyDesk desk, Deque<Closing> closings)
+            throws IOException {
+        TrackerSockets sockets = new TrackerSockets(config.host(), config.port(), desk);
         closings.push(sockets::close);
         LocalHttp http = config.httpPort() != 0 || canServe() ? http(config, closings) : null;
         Path registrations = null;

@@ -9,6 +9,11 @@ import java.net.Socket;
 import javax.net.ServerSocketFactory;
 import javax.net.SocketFactory;
 import org.gridspace.discovery.LocalHttp;
+import org.gridspace.keys.DoorSocket;
+import org.gridspace.keys.KeyDesk;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sockets of one registrar, all on one address: the listening one, bound before the registrar starts and replaced when it moves to another port, and outgoing
@@ -18,6 +23,8 @@ final class TrackerSockets {
     private static final int BACKLOG = 128;
 
     private final InetAddress host;
+    private final @Nullable Membership keys = Keys.ofProcess();
+    private final @Nullable KeyDesk desk;
     private volatile ServerSocket listening;
     private boolean taken; // guarded by this
 
@@ -26,13 +33,14 @@ final class TrackerSockets {
      *
      * @throws BindException naming host and port, if it's taken
      */
-    TrackerSockets(String host, int port) throws IOException {
+    TrackerSockets(String host, int port, @Nullable KeyDesk desk) throws IOException {
+        this.desk = desk;
         this.host = InetAddress.getByName(host);
         listening = listen(port);
     }
 
     private ServerSocket listen(int port) throws IOException {
-        var socket = new ServerSocket();
+        ServerSocket socket = keys == null ? new ServerSocket() : new DoorSocket(keys, desk);
         socket.setReuseAddress(true);
         try {
             socket.bind(new InetSocketAddress(host, port), BACKLOG);
@@ -92,6 +100,9 @@ final class TrackerSockets {
     private final class Outgoing extends SocketFactory {
         @Override
         public Socket createSocket() throws IOException {
+            if (keys != null) {
+                throw new IOException("with keys, nobody is told by a call back who the tracker is");
+            }
             Socket socket = new Socket();
             socket.bind(new InetSocketAddress(host, 0));
             return socket;

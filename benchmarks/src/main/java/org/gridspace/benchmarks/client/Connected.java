@@ -14,6 +14,7 @@ import net.jini.lookup.entry.Name;
 import net.jini.space.JavaSpace05;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.keys.Keys;
 import org.jspecify.annotations.Nullable;
 
 /** What a client process talks to. Confined to the main thread; the space itself is as thread-safe as its proxy. */
@@ -92,6 +93,8 @@ final class Connected {
     }
 
     private ServiceRegistrar registrar() throws IOException, ClassNotFoundException {
-        return new LookupLocator(address.getHost(), address.getPort()).getRegistrar();
+        boolean hasKeys = System.getProperty(Keys.PROPERTY) != null;
+        return (hasKeys ? KeyedLocator.at(address) : new LookupLocator(address.getHost(), address.getPort()))
+                .getRegistrar();
     }
 }

@@ -4,6 +4,8 @@ package org.gridspace.benchmarks.peer;
 public enum PeerName {
     /** Our space. */
     GRIDSPACE("gridspace"),
+    /** Our space with keys. */
+    TLS("with tls"),
     /** Our space as another release has it. */
     OTHER_RELEASE("other release"),
     /** Outrigger and Mahalo, started by River's service starter under a security manager. */

@@ -21,6 +21,7 @@ public final class Rows {
                 new WakeUpRow(),
                 new PipelinedRow(),
                 new BatchRow(),
+                new EncryptedRow(),
                 new KeyedRow(),
                 new HandOffRow(),
                 new TransactionRow(),

@@ -15,6 +15,7 @@ import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RaftPeer;
 import org.gridspace.benchmarks.peer.RedisPeer;
 import org.gridspace.benchmarks.peer.TcpPeer;
+import org.gridspace.benchmarks.peer.TlsPeer;
 import org.gridspace.benchmarks.report.ReportJson;
 import org.gridspace.benchmarks.report.ReportTable;
 import org.gridspace.benchmarks.report.Results;
@@ -70,7 +71,7 @@ public final class BenchRun {
     }
 
     private List<Peer> peers() {
-        List<Peer> peers = new ArrayList<>(List.of(new GridspacePeer()));
+        List<Peer> peers = new ArrayList<>(List.of(new GridspacePeer(), new TlsPeer()));
         Optional<PeerFiles> files = PeerFiles.find();
         if (files.isPresent()) {
             peers.add(new OutriggerPeer(PeerName.OUTRIGGER, files.get()));

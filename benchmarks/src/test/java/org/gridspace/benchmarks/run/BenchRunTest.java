@@ -61,7 +61,7 @@ class BenchRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"replicated", "durable-latency", "idle", "restart", "failover", "garbage"})
+    @ValueSource(strings = {"replicated", "durable-latency", "idle", "restart", "failover", "garbage", "encrypted"})
     void run_ofRowsWithServersOfTheirOwn_measuresAllAndLeavesNoProcess(String row) throws Exception {
         String table = run(row, Set.of(), ONCE);
         assertThat(table).contains(" met").doesNotContain("not available").doesNotContain("not measured");

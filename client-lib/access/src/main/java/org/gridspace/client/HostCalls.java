@@ -14,6 +14,7 @@ import net.jini.jeri.BasicInvocationHandler;
 import net.jini.jeri.BasicObjectEndpoint;
 import net.jini.jeri.tcp.TcpEndpoint;
 import org.gridspace.client.session.Endpoint;
+import org.gridspace.jeri.OwnSockets;
 
 /** Calls to the host that leads a space, at the port where clients find it. Stateless. */
 public final class HostCalls {
@@ -28,7 +29,7 @@ public final class HostCalls {
     @SuppressWarnings("NullAway") // River takes null for "no constraints"
     public static SpaceControl at(String host, int port, UUID space) {
         var id = UuidFactory.create(space.getMostSignificantBits(), space.getLeastSignificantBits());
-        var object = new BasicObjectEndpoint(TcpEndpoint.getInstance(host, port), id, false);
+        var object = new BasicObjectEndpoint(TcpEndpoint.getInstance(host, port, OwnSockets.toServers()), id, false);
         return (SpaceControl) Proxy.newProxyInstance(
                 SpaceControl.class.getClassLoader(),
                 new Class<?>[] {SpaceControl.class, RemoteMethodControl.class},

@@ -14,6 +14,7 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.HostPort;
+import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
@@ -46,6 +47,16 @@ public final class Onlooker {
         }
         return new Call<>(Reply.Told.class, (Reply.Told told, long sent) -> hopedFor.cast(told.answer()))
                 .in(target, 0, sequence -> new Request.Ask(sequence, question));
+    }
+
+    /**
+     * The text that says who may do what in the space.
+     *
+     * @param next replaces it first; empty to leave it
+     */
+    public CompletableFuture<String> access(String next) {
+        return new Call<>(Reply.AccessIs.class, (Reply.AccessIs is, long sent) -> is.text())
+                .in(client.session(), 0, sequence -> new AccessRequest(sequence, next));
     }
 
     /** Which host is asked. */

@@ -7,6 +7,7 @@ import net.jini.core.transaction.CannotCommitException;
 import net.jini.core.transaction.CannotJoinException;
 import net.jini.core.transaction.server.CrashCountException;
 import org.gridspace.failure.LeaseExpired;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.wire.Reply;
 
 /** Replies that aren't what was asked for, as exceptions. */
@@ -28,6 +29,7 @@ final class Refusals {
             case CANNOT_COMMIT -> new CannotCommitException(detail);
             case CANNOT_ABORT -> new CannotAbortException(detail);
             case LOCK_LOST -> new LeaseExpired(detail);
+            case DENIED -> new RequestRefused(new PolicyDenied(detail));
             case UNREACHABLE -> new RemoteException(detail);
             case SESSION_ENDED,
                     STALE_SEQUENCE,

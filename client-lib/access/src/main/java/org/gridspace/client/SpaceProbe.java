@@ -6,6 +6,10 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.MemberSocket;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.NotAdmitted;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.ServerPreface;
 import org.gridspace.wire.WireFormatException;
@@ -22,11 +26,15 @@ public final class SpaceProbe {
      */
     public static boolean isThere(SpaceAddress space, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        try (Socket socket = new Socket()) {
+        Membership keys = Keys.ofProcess();
+        try (Socket socket = keys == null ? new Socket() : new MemberSocket()) {
             socket.connect(new InetSocketAddress(space.host(), space.port()), left(deadline));
             try {
+                if (keys != null && socket instanceof MemberSocket member) {
+                    member.enter(keys, left(deadline));
+                }
                 return greet(socket, space, deadline).spaceId().equals(space.spaceId());
-            } catch (WireFormatException e) {
+            } catch (WireFormatException | NotAdmitted e) {
                 return false;
             } catch (IOException e) {
                 return true; // too busy to answer, or to take one more connection

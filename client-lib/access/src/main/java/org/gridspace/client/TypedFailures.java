@@ -11,6 +11,7 @@ import org.gridspace.failure.EntryUnusable;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.LeaseExpired;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.failure.SessionLost;
 import org.gridspace.failure.TransactionEnded;
@@ -38,7 +39,8 @@ final class TypedFailures {
                 || cause instanceof UnknownLeaseException) {
             return new TransactionEnded(message, cause);
         } else if (cause instanceof RequestRefused) {
-            return new RequestDenied(message, cause);
+            PolicyDenied denial = RequestRefused.denialOf(cause);
+            return denial == null ? new RequestDenied(message, cause) : denial;
         } else if (cause instanceof UnusableEntryException unusable) {
             return new EntryUnusable("an entry that can't be made an object here: " + reason(unusable), cause);
         } else if (cause instanceof RemoteException && cause.getCause() instanceof GridException known) {

@@ -70,7 +70,8 @@ final class SerializedPlaces {
             "net.jini.constraint.BasicMethodConstraints$MethodDesc",
             "net.jini.jeri.BasicInvocationHandler",
             "net.jini.jeri.BasicObjectEndpoint",
-            "net.jini.jeri.tcp.TcpEndpoint");
+            "net.jini.jeri.tcp.TcpEndpoint",
+            "org.gridspace.keys.GridSockets");
 
     private final ClassSource classes;
     private final DataInputStream in;

@@ -9,11 +9,14 @@ import java.rmi.Remote;
 import java.rmi.server.ExportException;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import net.jini.core.constraint.InvocationConstraints;
 import net.jini.export.Exporter;
 import net.jini.id.Uuid;
+import net.jini.io.context.ClientHost;
 import net.jini.jeri.BasicILFactory;
 import net.jini.jeri.BasicInvocationDispatcher;
 import net.jini.jeri.BasicJeriExporter;
@@ -21,6 +24,9 @@ import net.jini.jeri.InboundRequest;
 import net.jini.jeri.InvocationDispatcher;
 import net.jini.jeri.ServerCapabilities;
 import net.jini.jeri.tcp.TcpServerEndpoint;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +37,20 @@ import org.jspecify.annotations.Nullable;
  * @param callable whether a method of this name may be called from outside
  * @param filters makes the filter for the arguments of one call of the method with that name; null: of the arguments only numbers are read,
  *     objects are null, whatever the caller sent
+ * @param members is told each member and the name of the method that it calls, in a process with keys, and throws if it may not
  */
 public record GuardedExport(
-        Predicate<String> callable, @Nullable Function<String, ObjectInputFilter> filters) {
+        Predicate<String> callable,
+        @Nullable Function<String, ObjectInputFilter> filters,
+        BiConsumer<Member, String> members) {
+    /** For all members. */
+    public GuardedExport(Predicate<String> callable, @Nullable Function<String, ObjectInputFilter> filters) {
+        this(callable, filters, (member, method) -> {});
+    }
+
     /** An exporter for one object on any free port of that address, which callers reach by this name. */
     public Exporter on(String host, String advertised) {
-        return on(TcpServerEndpoint.getInstance(advertised, 0, null, new OwnSockets(host)), null);
+        return on(TcpServerEndpoint.getInstance(advertised, 0, OwnSockets.toHere(), new OwnSockets(host)), null);
     }
 
     /**
@@ -110,6 +124,17 @@ public record GuardedExport(
             if (!rules.callable.test(method.getName())) {
                 throw new SecurityException(method.getName() + " can't be called from outside");
             }
+            if (Keys.ofProcess() != null) {
+                rules.members.accept(caller(context), method.getName());
+            }
+        }
+
+        private static Member caller(Collection<?> context) {
+            return context.stream()
+                    .filter(ClientHost.class::isInstance)
+                    .flatMap(host -> Stream.ofNullable(Member.behind(((ClientHost) host).getClientHost())))
+                    .findFirst()
+                    .orElseThrow(() -> new PolicyDenied("it isn't known who calls"));
         }
     }
 }

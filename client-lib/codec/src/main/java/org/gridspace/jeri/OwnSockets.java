@@ -5,8 +5,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import javax.net.ServerSocketFactory;
+import javax.net.SocketFactory;
+import org.gridspace.keys.DoorSocket;
+import org.gridspace.keys.GridSockets;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
+import org.jspecify.annotations.Nullable;
 
-/** Server sockets on one address of this machine. Immutable; River compares them: objects that are exported with equal ones share a port. */
+/** Server sockets on one address of this machine, for members only if the process has keys. Immutable; River compares them: objects that are exported with equal ones share a port. */
 public class OwnSockets extends ServerSocketFactory {
     private static final int BACKLOG = 128;
 
@@ -17,10 +23,22 @@ public class OwnSockets extends ServerSocketFactory {
         this.host = host;
     }
 
+    /** What proxies of a tracker's or a host's objects connect with; null, which is plain TCP to River, in a process without keys. */
+    public static @Nullable SocketFactory toServers() {
+        return Keys.ofProcess() == null ? null : new GridSockets();
+    }
+
+    /** The same for objects of this process. */
+    public static @Nullable SocketFactory toHere() {
+        Membership keys = Keys.ofProcess();
+        return keys == null || keys.member().serves() ? toServers() : GridSockets.toAnyMember();
+    }
+
     /** Makes all of them; not bound yet. */
     @Override
     public ServerSocket createServerSocket() throws IOException {
-        return new ServerSocket();
+        Membership keys = Keys.ofProcess();
+        return keys == null ? new ServerSocket() : new DoorSocket(keys, null);
     }
 
     @Override

@@ -36,6 +36,7 @@ public final class ProxyFilter implements ObjectInputFilter {
             "org.gridspace.client.SpaceAddress",
             "org.gridspace.client.SpaceAddress$Replica",
             "org.gridspace.client.SpaceTransactions",
+            "org.gridspace.keys.GridSockets",
             "org.gridspace.server.stranger.GuardedHandler");
 
     private static final String CONSTRAINTS = "net.jini.core.constraint.";

@@ -1,5 +1,6 @@
 package org.gridspace.discovery;
 
+import java.io.IOException;
 import java.rmi.server.ExportException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -178,6 +179,11 @@ public final class GridDiscovery implements AutoCloseable {
     /** Whether something accepts connections where a tracker should be. */
     boolean isAnythingThere() {
         return search.isAnythingThere();
+    }
+
+    /** What is wrong between the keys of a tracker and ours. */
+    Optional<IOException> refusal() {
+        return search.refusal();
     }
 
     /** The result of a remote call; empty if it failed or took too long. */

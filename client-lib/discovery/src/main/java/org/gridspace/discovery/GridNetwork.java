@@ -7,20 +7,21 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.List;
+import org.gridspace.keys.Keys;
 import org.gridspace.vocabulary.HostPort;
 
 /**
  * Where a member stands: the trackers that it joins, the groups that it looks for, and the one address of its own that
  * everything it exports is bound to. Immutable.
  *
- * <p>As long as no keys are configured, everything stays on the loopback interface: an address that another machine could
+ * <p>In a process without {@link Keys}, everything stays on the loopback interface: an address that another machine could
  * reach, of this host or of a tracker, is refused unless the network is declared insecure. A wildcard address then means
  * that it listens on all and announces the first address that isn't loopback, of version 4 if there is one.
  *
  * @param trackers none: multicast in the groups
  * @param groups the Jini groups to search by multicast, and those that a tracker belongs to; {@code ""} is the public one
  * @param host the own address
- * @param insecureNetwork whether an address that others reach is allowed although nothing is authenticated
+ * @param insecureNetwork whether an address that others reach is allowed although nothing is authenticated; the process then does without its keys
  */
 public record GridNetwork(List<TrackerAddress> trackers, List<String> groups, String host, boolean insecureNetwork) {
     /** The public group alone. */
@@ -45,7 +46,7 @@ public record GridNetwork(List<TrackerAddress> trackers, List<String> groups, St
         host = new HostPort(host, 0).host();
         requireAllowed(host, insecureNetwork);
         if (!insecureNetwork) {
-            trackers.forEach(tracker -> requireLoopback(tracker.host()));
+            trackers.forEach(tracker -> requireKeysBeyondLoopback(tracker.host()));
         }
     }
 
@@ -88,16 +89,20 @@ public record GridNetwork(List<TrackerAddress> trackers, List<String> groups, St
      */
     public static void requireAllowed(String host, boolean insecureNetwork) {
         if (insecureNetwork) {
-            requireOwn(host);
+            Keys.doWithout();
         } else {
-            requireLoopback(host);
+            requireKeysBeyondLoopback(host);
+        }
+        if (insecureNetwork || !resolve(host).isLoopbackAddress()) {
+            requireOwn(host);
         }
     }
 
-    private static void requireLoopback(String host) {
-        if (!resolve(host).isLoopbackAddress()) {
-            throw new AddressRefused("Without keys only loopback addresses are used, and " + host
-                    + " is none: --insecure-network allows it");
+    private static void requireKeysBeyondLoopback(String host) {
+        if (!resolve(host).isLoopbackAddress() && Keys.ofProcess() == null) {
+            throw new AddressRefused(
+                    "Without keys only loopback addresses are used, and " + host
+                            + " is none: --insecure-network allows it, `gridspace keys init` begins a grid with keys, `gridspace join` joins one");
         }
     }
 

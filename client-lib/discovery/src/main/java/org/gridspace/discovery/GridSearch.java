@@ -1,11 +1,14 @@
 package org.gridspace.discovery;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.NotAdmitted;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,7 @@ public final class GridSearch implements AutoCloseable {
      * Finds a tracker.
      *
      * @throws GridUnavailable if none answers in time
+     * @throws PolicyDenied if it doesn't let this process in, or is of another grid
      */
     public static GridSearch open(GridNetwork network, WaitLimit limit) throws InterruptedException {
         GridDiscovery discovery = GridDiscovery.open(network);
@@ -33,7 +37,13 @@ public final class GridSearch implements AutoCloseable {
         try {
             long start = System.nanoTime();
             found = discovery.awaitTracker(limit);
-            if (!found) {
+            IOException refusal = found ? null : discovery.refusal().orElse(null);
+            if (refusal != null) {
+                String reason = String.valueOf(refusal.getMessage());
+                throw refusal instanceof NotAdmitted
+                        ? new PolicyDenied(reason, refusal)
+                        : new GridUnavailable(reason, refusal);
+            } else if (!found) {
                 throw new GridUnavailable("no tracker answers " + where(network)
                         + (discovery.isAnythingThere() ? ", though something listens there" : "")
                         + "; gave up after " + elapsed(start));

@@ -8,6 +8,8 @@ import net.jini.id.UuidFactory;
 import net.jini.jeri.BasicInvocationHandler;
 import net.jini.jeri.BasicObjectEndpoint;
 import net.jini.jeri.tcp.TcpEndpoint;
+import org.gridspace.jeri.OwnSockets;
+import org.gridspace.keys.GridSockets;
 
 /**
  * Where an object is that {@link JeriExport} exports, as text: so that a member can be called without turning into an object what it has registered. Stateless.
@@ -24,6 +26,15 @@ public final class JeriReference {
     public static TrackerAddress place(Remote stub) {
         var place = (TcpEndpoint) object(stub).getEndpoint();
         return new TrackerAddress(place.getHost(), place.getPort());
+    }
+
+    /** Whether a stub calls a member, over TLS. */
+    public static boolean isForMembers(Remote stub) {
+        return Proxy.isProxyClass(stub.getClass())
+                && Proxy.getInvocationHandler(stub) instanceof BasicInvocationHandler handler
+                && handler.getObjectEndpoint() instanceof BasicObjectEndpoint object
+                && object.getEndpoint() instanceof TcpEndpoint endpoint
+                && endpoint.getSocketFactory() instanceof GridSockets;
     }
 
     private static BasicObjectEndpoint object(Remote stub) {
@@ -43,7 +54,8 @@ public final class JeriReference {
         }
         TrackerAddress place = TrackerAddress.parse(text.substring(0, slash));
         Uuid id = UuidFactory.create(text.substring(slash + 1));
-        var endpoint = new BasicObjectEndpoint(TcpEndpoint.getInstance(place.host(), place.port()), id, false);
+        var endpoint = new BasicObjectEndpoint(
+                TcpEndpoint.getInstance(place.host(), place.port(), OwnSockets.toServers()), id, false);
         InvocationHandler handler = new GuardedCalls(endpoint);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }

@@ -2,6 +2,10 @@ package org.gridspace.discovery;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsParameters;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -10,10 +14,15 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.NotAdmitted;
+import org.gridspace.keys.Tls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +35,7 @@ public final class LocalHttp implements AutoCloseable {
     private static final int THREADS = 4;
     private static final int WAITING = 64;
     private static final int OK = 200;
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int METHOD_NOT_ALLOWED = 405;
     private static final int FAILED = 500;
@@ -64,8 +74,8 @@ public final class LocalHttp implements AutoCloseable {
     private LocalHttp(HttpServer server, String host) {
         this.server = server;
         String shown = GridNetwork.advertised(host);
-        uri = URI.create(
-                "http://" + new TrackerAddress(shown, server.getAddress().getPort()));
+        uri = URI.create((server instanceof HttpsServer ? "https://" : "http://")
+                + new TrackerAddress(shown, server.getAddress().getPort()));
         pool = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,
@@ -100,11 +110,41 @@ public final class LocalHttp implements AutoCloseable {
      */
     public static LocalHttp start(String host, int port) throws IOException {
         try {
-            LocalHttp http = new LocalHttp(HttpServer.create(new InetSocketAddress(host, port), 0), host);
+            LocalHttp http = new LocalHttp(server(new InetSocketAddress(host, port)), host);
             startAside(http.server);
             return http;
         } catch (BindException e) {
             throw taken(host, port, e);
+        }
+    }
+
+    /** With keys, one that speaks TLS. */
+    private static HttpServer server(InetSocketAddress place) throws IOException {
+        Membership keys = Keys.ofProcess();
+        if (keys == null) {
+            return HttpServer.create(place, 0);
+        }
+        HttpsServer server = HttpsServer.create(place, 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(keys.context()) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                parameters.setSSLParameters(Tls.parameters());
+            }
+        });
+        return server;
+    }
+
+    /** Why a client isn't answered; null if it is. */
+    private static @Nullable String refusal(HttpExchange exchange) {
+        try {
+            if (exchange instanceof HttpsExchange secure) {
+                Membership keys = Objects.requireNonNull(Keys.ofProcess());
+                keys.refresh();
+                keys.admit(secure.getSSLSession());
+            }
+            return null;
+        } catch (NotAdmitted e) {
+            return e.getMessage() + "\n";
         }
     }
 
@@ -121,7 +161,7 @@ public final class LocalHttp implements AutoCloseable {
         pages.put(path, page);
     }
 
-    /** {@code http://host:port}, without a slash at the end. */
+    /** {@code http://host:port}, or with keys {@code https}, without a slash at the end. */
     public URI uri() {
         return uri;
     }
@@ -130,7 +170,10 @@ public final class LocalHttp implements AutoCloseable {
         try (exchange) {
             String method = exchange.getRequestMethod();
             Page page = pages.get(exchange.getRequestURI().getPath());
-            if (page == null) {
+            String refusal = refusal(exchange);
+            if (refusal != null) {
+                send(exchange, FORBIDDEN, TEXT, refusal.getBytes(StandardCharsets.UTF_8));
+            } else if (page == null) {
                 send(exchange, NOT_FOUND, TEXT, "Not found\n".getBytes(StandardCharsets.UTF_8));
             } else if (!method.equals("GET") && !method.equals("HEAD")) {
                 exchange.getResponseHeaders().set("Allow", "GET, HEAD");

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 import net.jini.core.constraint.InvocationConstraints;
 import net.jini.core.lookup.ServiceID;
 import net.jini.discovery.Constants;
+import org.gridspace.keys.Keys;
 import org.gridspace.river.multicast.GroupSocket;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,9 @@ final class MulticastSearch implements AutoCloseable {
         this.heard = heard;
         InetAddress own = InetAddress.getByName(network.host());
         NetworkInterface nic = NetworkInterface.getByInetAddress(InetAddress.getByName(network.advertisedHost()));
+        if (nic == null) {
+            throw new IOException("no interface has that address");
+        }
         announcements = new GroupSocket(Constants.discoveryPort);
         requests = new GroupSocket();
         answers = new ServerSocket(0, 0, own);
@@ -154,8 +158,9 @@ final class MulticastSearch implements AutoCloseable {
 
     /** A tracker that turned away from our groups announces none of them. */
     private void accept(String host, int port, String[] theirs) throws IOException {
-        boolean reachable =
-                network.insecureNetwork() || InetAddress.getByName(host).isLoopbackAddress();
+        boolean reachable = network.insecureNetwork()
+                || Keys.ofProcess() != null
+                || InetAddress.getByName(host).isLoopbackAddress();
         if (reachable && (groups == null || Arrays.stream(theirs).anyMatch(groups::contains))) {
             heard.accept(new TrackerAddress(host, port));
         }

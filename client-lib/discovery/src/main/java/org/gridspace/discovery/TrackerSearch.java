@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -19,11 +20,14 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import net.jini.core.lookup.ServiceID;
 import net.jini.core.lookup.ServiceRegistrar;
 import net.jini.discovery.DiscoveryEvent;
 import net.jini.discovery.DiscoveryListener;
 import net.jini.discovery.DiscoveryManagement;
+import org.gridspace.keys.NotAdmitted;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +78,8 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
 
     /** What was last seen of a tracker, or of all together: the more, the longer one waits for it. */
     private enum Sign {
+        /** It has said that it doesn't let this process in, or isn't believed. */
+        DENIED,
         /** Every address refuses connections. */
         REFUSED,
         /** Nothing was heard. */
@@ -85,6 +91,7 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
 
         Duration patience(WaitLimit limit) {
             return switch (this) {
+                case DENIED -> Duration.ZERO;
                 case REFUSED -> limit.absent();
                 case SILENT -> limit.silent();
                 case NONE_YET, THERE -> limit.longest();
@@ -102,6 +109,8 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
         boolean warned;
         UnicastDiscovery.@Nullable Found answer;
         Sign sign = Sign.NONE_YET;
+        /** What was last wrong with its keys or ours. */
+        volatile @Nullable IOException refusal;
 
         /** Of the protocol; the other one is tried when this isn't understood. */
         int version = UnicastDiscovery.VERSION_2;
@@ -283,10 +292,18 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
         String problem = "";
         Sign sign = Sign.THERE;
         try (Socket socket = UnicastDiscovery.connect(candidate.address)) {
-            note(candidate, Sign.THERE);
+            if (candidate.refusal == null) {
+                note(candidate, Sign.THERE);
+            }
             answer = UnicastDiscovery.ask(socket, version, readMillis).found(before);
             readMillis = UnicastDiscovery.READ_MILLIS;
+            candidate.refusal = null;
+        } catch (NotAdmitted | SSLException e) {
+            candidate.refusal = e;
+            sign = e instanceof NotAdmitted && candidate.given ? Sign.DENIED : Sign.REFUSED;
+            problem = String.valueOf(e.getMessage());
         } catch (UnicastDiscovery.NotConnected e) {
+            candidate.refusal = null;
             sign = e.refused ? Sign.REFUSED : Sign.SILENT;
             problem = String.valueOf(e.getMessage());
         } catch (SocketTimeoutException e) {
@@ -422,10 +439,18 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
         return sign() == Sign.THERE;
     }
 
+    /** What is wrong between the keys of a tracker and ours. */
+    synchronized Optional<IOException> refusal() {
+        return candidates.values().stream()
+                .flatMap(candidate -> Stream.ofNullable(candidate.refusal))
+                .findFirst();
+    }
+
     /** The best sign of any tracker. */
     private Sign sign() {
         assert Thread.holdsLock(this);
-        Sign nobody = multicast == null ? Sign.REFUSED : asked ? Sign.SILENT : Sign.NONE_YET;
+        Sign unasked = candidates.isEmpty() ? Sign.REFUSED : Sign.DENIED;
+        Sign nobody = multicast == null ? unasked : asked ? Sign.SILENT : Sign.NONE_YET;
         return candidates.values().stream()
                 .map(candidate -> candidate.sign)
                 .reduce(nobody, (a, b) -> a.compareTo(b) >= 0 ? a : b);

@@ -9,8 +9,15 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import net.jini.core.lookup.ServiceRegistrar;
+import org.gridspace.keys.Keyless;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.MemberSocket;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.NotAdmitted;
+import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +34,7 @@ final class UnicastDiscovery {
     /** How long a tracker may keep one waiting for its next bytes, and half as long as for all of them. */
     static final int READ_MILLIS = 3_000;
 
-    /** Version 2's plain format: the first bytes of the SHA-1 of {@code net.jini.discovery.plaintext}. With keys it will be another. */
+    /** Version 2's plain format: the first bytes of the SHA-1 of {@code net.jini.discovery.plaintext}. */
     private static final long PLAIN = 0x760F15CB7490CE36L;
 
     private static final int CONNECT_MILLIS = 2_000;
@@ -86,7 +93,11 @@ final class UnicastDiscovery {
      * @throws NotConnected if nothing listens there, or nothing can be reached
      */
     static Socket connect(TrackerAddress tracker) throws NotConnected {
-        var socket = new Socket();
+        Membership keys = Keys.ofProcess();
+        if (keys != null) {
+            keys.renewal().ifDue(new HostPort(tracker.host(), tracker.port()));
+        }
+        Socket socket = keys == null ? new Socket() : new MemberSocket();
         try {
             socket.connect(new InetSocketAddress(tracker.host(), tracker.port()), CONNECT_MILLIS);
             return socket;
@@ -109,6 +120,9 @@ final class UnicastDiscovery {
     static Answer ask(Socket socket, int version, int readMillis) throws IOException {
         socket.setSoTimeout(readMillis);
         socket.setTcpNoDelay(true);
+        if (socket instanceof MemberSocket member) {
+            member.enter(Objects.requireNonNull(Keys.ofProcess()), readMillis);
+        }
         var in = new DataInputStream(new BufferedInputStream(new Bounded(socket.getInputStream(), 2L * readMillis)));
         try {
             return version == VERSION_1 ? askVersion1(socket, in) : askVersion2(socket, in);
@@ -132,7 +146,10 @@ final class UnicastDiscovery {
                         .putInt(VERSION_2)
                         .putShort((short) 1)
                         .putLong(PLAIN));
-        if (in.readInt() != VERSION_2 || in.readLong() != PLAIN) {
+        int version = in.readInt();
+        if (version == Keyless.FIRST_BYTES) {
+            throw new NotAdmitted(Keyless.REASON);
+        } else if (version != VERSION_2 || in.readLong() != PLAIN) {
             throw new IOException("No lookup service there that speaks plainly");
         }
         var tracker = new TrackerAddress(in.readUTF(), in.readUnsignedShort());

@@ -72,7 +72,7 @@ public record ConnectOptions(@Nullable Duration timeout, boolean insecureNetwork
                     + " network, start the program with -D"
                     + INSECURE_NETWORK
                     + "=true, or connect with ConnectOptions.builder().insecureNetwork(true).build();"
-                    + " `gridspace run` takes --insecure-network");
+                    + " `gridspace run` takes --insecure-network. If the grid has keys: gridspace join HOST TOKEN");
         }
     }
 }

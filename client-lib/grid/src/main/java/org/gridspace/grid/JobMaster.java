@@ -19,6 +19,7 @@ import org.gridspace.code.PackedTask;
 import org.gridspace.code.ProgramPacker;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.former.CodeCollector;
@@ -226,7 +227,7 @@ final class JobMaster {
             return known;
         }
         if (cause instanceof RequestRefused) {
-            return new RequestDenied("the space refused the task: " + cause.getMessage(), cause);
+            return refused("the space refused the task: ", cause);
         }
         return cause instanceof ConnectException
                 ? new GridUnavailable(
@@ -265,13 +266,18 @@ final class JobMaster {
                                 + " result: its lease ended, or somebody else took it or its result"));
     }
 
+    private static GridException refused(String what, Throwable cause) {
+        PolicyDenied denial = RequestRefused.denialOf(cause);
+        return denial == null ? new RequestDenied(what + cause.getMessage(), cause) : denial;
+    }
+
     private void broken(Throwable failure) {
         Throwable cause = causeOf(failure);
         breakOff(
                 cause instanceof RequestRefused
-                        ? new RequestDenied(
+                        ? refused(
                                 "the space refused the code of job " + name
-                                        + ", whose tasks need a new executor when there is room: " + cause.getMessage(),
+                                        + ", whose tasks need a new executor when there is room: ",
                                 cause)
                         : new GridUnavailable(
                                 "the space " + client.address() + " is lost: " + cause.getMessage(), cause));

@@ -16,10 +16,10 @@ final class Patience {
         failedAtNanos = nowNanos - 2 * OUTAGE_NANOS;
     }
 
-    /** A request has failed; answers whether the space is lost. One that refuses requests is there: it may be full, and have room soon. */
+    /** A request has failed; answers whether the space is lost. One that refuses requests is there: it may be full, and have room soon. A right that is missing isn't waited for. */
     boolean isOver(Throwable failure, long nowNanos) {
         if (failure instanceof RequestRefused) {
-            return false;
+            return RequestRefused.denialOf(failure) != null;
         }
         if (nowNanos - failedAtNanos > OUTAGE_NANOS) {
             outageSinceNanos = nowNanos;

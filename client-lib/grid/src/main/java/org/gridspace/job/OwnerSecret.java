@@ -25,6 +25,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.gridspace.disk.UserFolder;
+import org.gridspace.keys.KeyFolder;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +54,14 @@ public final class OwnerSecret {
         owner = HexFormat.of().formatHex(mac("owner", new byte[0]), 0, 16);
     }
 
-    /** Where the user's secret is: {@code local} in the folder {@code -Dgridspace.home}, by default {@code ~/.gridspace}. */
+    /** Where the user's secret is: with keys, the one that the authority gives to all members of an owner. */
     public static Path defaultFile() {
+        Membership keys = Keys.ofProcess();
+        return keys == null ? localFile() : keys.folder().path().resolve(KeyFolder.OWNER);
+    }
+
+    /** Where it is without keys: {@code local} in the folder {@code -Dgridspace.home}, by default {@code ~/.gridspace}. */
+    public static Path localFile() {
         String home = System.getProperty("gridspace.home");
         Path folder = home != null ? Path.of(home) : UserFolder.home().resolve(".gridspace");
         return folder.resolve("local");

@@ -37,5 +37,7 @@ public enum Refusal {
     /** A node of a heap that is written or referred to isn't there, or no longer. */
     UNKNOWN_NODE,
     /** A node of a heap is no longer as of that change. */
-    NODE_CHANGED
+    NODE_CHANGED,
+    /** The member lacks a right, which the detail names. Only spaces with keys say so. */
+    DENIED
 }

@@ -18,6 +18,7 @@ final class Opcode {
     static final int INTRODUCE = 0x13;
     static final int ASK = 0x14;
     static final int CUT_SHORT = 0x15;
+    static final int ACCESS = 0x16;
     static final int WRITE = 0x20;
     static final int MATCH = 0x21;
     static final int WITHDRAW = 0x22;
@@ -61,6 +62,7 @@ final class Opcode {
     static final int TYPE_IS = 0x91;
     static final int CENSUS = 0x92;
     static final int TOLD = 0x93;
+    static final int ACCESS_IS = 0x94;
     static final int SYNCED = 0x98;
     static final int HEAP_READ = 0x99;
     static final int HEAP_IS = 0x9a;

@@ -286,6 +286,14 @@ public sealed interface Reply {
         }
     }
 
+    /** Who may do what in the space. */
+    record AccessIs(long sequence, String text) implements Reply {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.accessIs(this);
+        }
+    }
+
     /**
      * Something happened. {@code sequence} is 0. Comes again on the next connection unless acknowledged.
      *
@@ -428,6 +436,8 @@ public sealed interface Reply {
         R pieceIs(PieceIs reply);
 
         R inputIs(InputIs reply);
+
+        R accessIs(AccessIs reply);
 
         R farewell(Farewell reply);
 

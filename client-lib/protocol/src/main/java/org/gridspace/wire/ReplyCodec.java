@@ -120,6 +120,8 @@ public final class ReplyCodec {
             case Opcode.PIECES_MISSING -> new Reply.PiecesMissing(sequence, PieceCodec.readNames(in));
             case Opcode.PIECE_IS -> new Reply.PieceIs(sequence, PieceCodec.readPiece(in));
             case Opcode.INPUT_IS -> new Reply.InputIs(sequence, readDetail(in));
+            case Opcode.ACCESS_IS ->
+                new Reply.AccessIs(sequence, in.string(WireLimits.ACCESS_CHARS, "characters of rights"));
             case Opcode.FAREWELL -> new Reply.Farewell(sequence, FarewellCode.of(in.u8()), readDetail(in));
             case Opcode.PLACES -> readPlaces(sequence, in);
             case Opcode.VERSION -> new Reply.Version(sequence, in.number(MOST_VERSION, "version"));
@@ -394,6 +396,13 @@ public final class ReplyCodec {
         public WireWriter pieceIs(Reply.PieceIs reply) {
             begin(Opcode.PIECE_IS, reply);
             out.bytes(reply.bytes());
+            return out;
+        }
+
+        @Override
+        public WireWriter accessIs(Reply.AccessIs reply) {
+            begin(Opcode.ACCESS_IS, reply);
+            out.string(reply.text());
             return out;
         }
 

@@ -23,7 +23,7 @@ import org.gridspace.wire.Operation.Waiting;
  * transaction of 0 is none, and of several templates one must match. A sequence number is chosen by the client, 1 or more, and never
  * used twice in a session: the reply carries it.
  */
-public sealed interface Request permits Request.Plain, Operation, PieceRequest {
+public sealed interface Request permits Request.Plain, Operation, PieceRequest, AccessRequest {
     /** The request's number in its session. */
     long sequence();
 

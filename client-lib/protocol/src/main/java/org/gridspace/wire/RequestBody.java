@@ -129,6 +129,13 @@ record RequestBody(WireWriter out) implements RequestVisitor<WireWriter> {
     }
 
     @Override
+    public WireWriter access(AccessRequest request) {
+        begin(Opcode.ACCESS, request);
+        out.string(request.text());
+        return out;
+    }
+
+    @Override
     public WireWriter openInput(PieceRequest.OpenInput request) {
         begin(Opcode.OPEN_INPUT, request);
         out.string(request.input());

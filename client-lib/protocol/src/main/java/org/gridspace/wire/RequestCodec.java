@@ -106,6 +106,8 @@ public final class RequestCodec {
             case Opcode.TAKE_CENSUS -> new Request.TakeCensus(sequence);
             case Opcode.INTRODUCE -> new Request.Introduce(sequence, readClientName(in));
             case Opcode.CUT_SHORT -> new Request.CutShort(sequence, in.flag(), in.number());
+            case Opcode.ACCESS ->
+                new AccessRequest(sequence, in.string(WireLimits.ACCESS_CHARS, "characters of rights"));
             case Opcode.ASK -> new Request.Ask(sequence, InsightCodec.readQuestion(in));
             case Opcode.WRITE -> new Request.Write(sequence, in.number(), readEntry(in));
             case Opcode.MATCH -> readMatch(sequence, in);

@@ -40,4 +40,6 @@ public interface RequestVisitor<R> {
     R dropPieces(PieceRequest.Drop request);
 
     R openInput(PieceRequest.OpenInput request);
+
+    R access(AccessRequest request);
 }

@@ -1,6 +1,7 @@
 package org.gridspace.wire;
 
 import java.util.UUID;
+import org.gridspace.keys.Keyless;
 
 /**
  * The first bytes from a server, its answer to a {@link ClientPreface}.
@@ -29,8 +30,12 @@ public record ServerPreface(int version, int maxFrameBytes, int maxEntryBytes, U
 
     /** Reads {@value #BYTES} bytes. */
     public static ServerPreface read(WireReader in) throws WireFormatException {
-        if (in.u32() != MAGIC) {
-            throw new WireFormatException("the first bytes are not those of a Gridspace server");
+        int magic = in.u32();
+        if (magic != MAGIC) {
+            throw new WireFormatException(
+                    magic == Keyless.FIRST_BYTES
+                            ? Keyless.REASON
+                            : "the first bytes are not those of a Gridspace server");
         }
         int version = in.u16();
         if (in.u16() != 0) {

@@ -44,5 +44,8 @@ public final class WireLimits {
     /** Longest name of a job's input, in characters. */
     public static final int INPUT_NAME = 200;
 
+    /** Longest text of who may do what in a space, in characters. */
+    public static final int ACCESS_CHARS = 256 << 10;
+
     private WireLimits() {}
 }

@@ -56,7 +56,8 @@ class NumbersTest {
                         Refusal.DEADLOCK,
                         Refusal.UNKNOWN_HEAP,
                         Refusal.UNKNOWN_NODE,
-                        Refusal.NODE_CHANGED);
+                        Refusal.NODE_CHANGED,
+                        Refusal.DENIED);
     }
 
     @Test

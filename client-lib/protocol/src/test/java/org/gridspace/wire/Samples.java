@@ -185,13 +185,17 @@ final class Samples {
             var step = new HeapStep(HEAP, 0, 300, List.of(), List.of(), List.of(), List.of(), then, List.of(), 77);
             all.put("Sync, " + then.getClass().getSimpleName(), new HeapRequest.Sync(45, step));
         }
+        add(all, new AccessRequest(46, "ada read *"));
         return all;
     }
 
     /** The same of replies. */
     static Map<String, Reply> repliesSince3() {
         var round = new HeapRound(301, true, 200);
-        return Map.of("Synced", new Reply.Synced(45, new HeapNews(0, false, 301, false, List.of(), List.of(), round)));
+        Map<String, Reply> all = new LinkedHashMap<>();
+        add(all, new Reply.Synced(45, new HeapNews(0, false, 301, false, List.of(), List.of(), round)));
+        add(all, new Reply.AccessIs(46, "ada read *"));
+        return all;
     }
 
     /** Steps that end in each way. */

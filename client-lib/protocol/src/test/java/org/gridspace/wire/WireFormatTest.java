@@ -95,7 +95,9 @@ class WireFormatTest {
     @Test
     void stepOfAHolder_forAnEarlierSpace_hasNothingThatThisDoesNotKnow() {
         for (Request request : Samples.requestsSince3().values()) {
-            var sync = (HeapRequest.Sync) request;
+            if (!(request instanceof HeapRequest.Sync sync)) {
+                continue;
+            }
             assertThat(sync.in(3)).isEqualTo(sync);
             assertThat(sync.in(2).since()).isEqualTo(2);
             assertThat(sync.in(2).step().then()).isEqualTo(new HeapStep.Nothing());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Whatever bytes come, reading them gives messages or a {@link WireFormatException}, and never allocates out of proportion. */
 class WireFuzzTest {
     private static final long SEED = 20_260_101;
-    private static final int ROUNDS = 150_000;
+    private static final int ROUNDS = Integer.getInteger("gridspace.fuzz.rounds", 150_000);
     /** An entry type of a few bytes becomes a few hundred bytes of objects. */
     private static final long BYTES_FOR_A_BYTE = 500;
 

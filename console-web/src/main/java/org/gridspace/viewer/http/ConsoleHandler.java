@@ -103,6 +103,7 @@ final class ConsoleHandler extends SimpleChannelInboundHandler<Object> {
         var address = new QueryStringDecoder(request.uri());
         String path = path(address);
         if (path.equals(LIVE)) {
+            gate.checkLooking(request);
             watch(exchange, address);
         } else if (path.startsWith(API)) {
             ask(exchange, request, path);
@@ -156,9 +157,11 @@ final class ConsoleHandler extends SimpleChannelInboundHandler<Object> {
                 gate.checkUnlocked(request);
                 later(exchange, () -> api.change(parts, body));
             } else {
+                gate.checkLooking(request);
                 later(exchange, () -> api.ask(parts, body));
             }
         } else if (request.method().equals(HttpMethod.GET)) {
+            gate.checkLooking(request);
             later(exchange, () -> api.get(parts));
         } else {
             throw new Refused(HttpResponseStatus.METHOD_NOT_ALLOWED, "GET or POST");

@@ -29,6 +29,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.keys.Keys;
 import org.gridspace.viewer.sight.Spaces;
 
 /** The console: a web server that shows spaces to browsers, and to programs under {@code /api}. Thread-safe. */
@@ -70,12 +71,14 @@ public final class ConsoleServer implements AutoCloseable {
     /**
      * Listens.
      *
-     * @param host on which address
+     * @param wanted on which address; in a process with keys it stays on loopback, as its pages aren't encrypted
      * @param port 0 for any free one
      * @param spaces what there is to see; closed with this
      * @throws BindException if the port is taken; the message names it
      */
-    public static ConsoleServer start(String host, int port, Spaces spaces) throws IOException {
+    public static ConsoleServer start(String wanted, int port, Spaces spaces) throws IOException {
+        boolean hasKeys = Keys.ofProcess() != null;
+        String host = hasKeys ? GridNetwork.LOOPBACK : wanted;
         var group = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("gridspace-console", true), NioIoHandler.newFactory());
         var workers = new ScheduledThreadPoolExecutor(WORKERS, new DefaultThreadFactory("gridspace-console-ask", true));
@@ -118,7 +121,7 @@ public final class ConsoleServer implements AutoCloseable {
         Channel listening = bound.channel();
         int its = ((InetSocketAddress) listening.localAddress()).getPort();
         String shown = GridNetwork.advertised(host);
-        gate.complete(new Gate(names(shown, its), its));
+        gate.complete(new Gate(names(shown, its), its, hasKeys));
         group.next().execute(() -> listening.config().setAutoRead(true));
         URI uri = URI.create("http://" + new TrackerAddress(shown, its));
         return new ConsoleServer(group, listening, browsers, workers, sights, gate.join(), uri);

@@ -85,7 +85,10 @@ record Exchange(ChannelHandlerContext context, FullHttpRequest request, Runnable
         } else if (cause instanceof NoSuchElementException) {
             refuse(new Refused(HttpResponseStatus.NOT_FOUND, String.valueOf(cause.getMessage())));
         } else if (cause instanceof RequestRefused) {
-            refuse(new Refused(HttpResponseStatus.BAD_REQUEST, String.valueOf(cause.getMessage())));
+            boolean isDenied = RequestRefused.denialOf(cause) != null;
+            refuse(new Refused(
+                    isDenied ? HttpResponseStatus.FORBIDDEN : HttpResponseStatus.BAD_REQUEST,
+                    String.valueOf(cause.getMessage())));
         } else if (cause instanceof IOException || cause instanceof TimeoutException) {
             LOG.debug("a space doesn't answer", cause);
             refuse(Refused.away());

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may ask what. Everybody who reaches the console may look; only a browser that was started with the key may change anything. Other sites' pages may neither: the name under which the
+ * Who may ask what. Everybody who reaches the console may look, unless it has a member's rights; only a browser that was started with the key may change anything. Other sites' pages may neither: the name under which the
  * console was asked must be its own (or a name of theirs could be made to point here), and so must be the page that asks. Thread-safe.
  */
 final class Gate {
@@ -27,6 +27,7 @@ final class Gate {
 
     private final Set<String> hosts;
     private final String cookieName;
+    private final boolean isPrivate;
     private final String key = HexFormat.of().formatHex(random());
     private final String cookie = HexFormat.of().formatHex(random());
 
@@ -35,8 +36,10 @@ final class Gate {
      *
      * @param hosts under which names it's asked: HOST:PORT
      * @param port which tells the cookies of two consoles on one machine apart
+     * @param isPrivate whether looking takes the key, too
      */
-    Gate(Set<String> hosts, int port) {
+    Gate(Set<String> hosts, int port, boolean isPrivate) {
+        this.isPrivate = isPrivate;
         this.hosts = Set.copyOf(hosts);
         this.cookieName = "gridspace-" + port;
     }
@@ -66,6 +69,15 @@ final class Gate {
             if (!type.toString().startsWith(HttpHeaderValues.APPLICATION_JSON.toString())) {
                 throw new Refused(HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE, "application/json only");
             }
+        }
+    }
+
+    /** Lets those through who may look. */
+    void checkLooking(HttpRequest request) {
+        if (isPrivate && !isUnlocked(request)) {
+            throw new Refused(
+                    HttpResponseStatus.FORBIDDEN,
+                    "This grid has keys: open the address that the console has printed, with all that follows the #.");
         }
     }
 

@@ -42,7 +42,7 @@ final class BackgroundRuns {
 
     /** Those of this user. */
     static BackgroundRuns ofThisUser() {
-        return new BackgroundRuns(OwnerSecret.defaultFile().resolveSibling("runs"));
+        return new BackgroundRuns(OwnerSecret.localFile().resolveSibling("runs"));
     }
 
     /**

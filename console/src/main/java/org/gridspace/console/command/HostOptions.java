@@ -1,5 +1,6 @@
 package org.gridspace.console.command;
 
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.discovery.GridNetwork;
@@ -28,6 +29,15 @@ class HostOptions {
     /** The groups, of which the public one is the empty name. */
     final List<String> groups() {
         return groups.isEmpty() ? List.of("") : List.copyOf(groups);
+    }
+
+    /** Tells a service's operator that nothing guards it. */
+    final void warnIfInsecure(PrintWriter err) {
+        if (insecureNetwork) {
+            err.println(
+                    "gridspace: --insecure-network: nothing is encrypted, and whoever reaches a port may use it; `gridspace keys init` ends that");
+            err.flush();
+        }
     }
 
     /** The address to bind to. */

@@ -1,7 +1,15 @@
 package org.gridspace.console.command;
 
 import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.Role;
 import org.gridspace.local.EmbeddedGrid;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +58,8 @@ final class JobGrid implements AutoCloseable {
         try (GridLookup lookup = found) {
             if (space != null) {
                 return joined(lookup, space, null, err);
+            } else if (!mayHaveOwnSpace(lookup.network())) {
+                return joined(lookup, onlySpace(lookup), null, err);
             }
             ClosedAtExit<OwnSpace> own = ClosedAtExit.of(OwnSpace.start(network.network()));
             try {
@@ -61,6 +71,32 @@ final class JobGrid implements AutoCloseable {
                 throw e;
             }
         }
+    }
+
+    /** With keys, workers come to a host's space only, and only where other machines reach it. */
+    private static boolean mayHaveOwnSpace(GridNetwork network) throws UnknownHostException {
+        Membership keys = Keys.ofProcess();
+        if (keys == null) {
+            return true;
+        }
+        boolean isReached = !InetAddress.getByName(network.host()).isLoopbackAddress();
+        boolean isAllHere = true;
+        for (TrackerAddress tracker : network.trackers()) {
+            isAllHere &= InetAddress.getByName(tracker.host()).isLoopbackAddress();
+        }
+        return isAllHere || isReached && keys.member().roles().contains(Role.ADMIN);
+    }
+
+    private static String onlySpace(GridLookup lookup) throws InterruptedException {
+        List<String> names =
+                lookup.spaces().stream().map(found -> found.address().name()).toList();
+        if (names.size() != 1) {
+            throw Misuse.of("in a grid with keys a program uses a host's space: "
+                    + (names.isEmpty()
+                            ? "there is none yet"
+                            : "name one of " + String.join(", ", names) + " with --space"));
+        }
+        return names.get(0);
     }
 
     private static JobGrid joined(GridLookup lookup, String name, @Nullable ClosedAtExit<?> own, PrintWriter err)

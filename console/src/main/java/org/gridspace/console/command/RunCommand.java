@@ -52,7 +52,8 @@ public final class RunCommand extends GridCommand implements WithExamples {
     @Option(
             names = "--space",
             paramLabel = "NAME",
-            description = "Use this space. Default: a new one in this process, for as long as the program runs.")
+            description =
+                    "Use this space. Default: a new one in this process, for as long as the program runs; in a grid with keys, its only one.")
     private @Nullable String space;
 
     @Option(

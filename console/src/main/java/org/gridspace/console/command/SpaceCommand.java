@@ -130,6 +130,7 @@ public final class SpaceCommand extends GridCommand {
         ProcessGuard.watch("space " + name);
         Keeping keeping = keeping();
         GridNetwork grid = network.network();
+        network.warnIfInsecure(err());
         SpaceHost host = start(
                 Misuse.told(() -> new SpaceHostConfig(
                         name,

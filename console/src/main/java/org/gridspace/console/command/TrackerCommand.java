@@ -7,8 +7,13 @@ import org.gridspace.console.outcome.CommandFailed;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.ProcessGuard;
 import org.gridspace.discovery.LocalHttp;
+import org.gridspace.keys.KeyDesk;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
+import org.gridspace.tracker.authority.Authority;
+import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,16 +66,27 @@ public final class TrackerCommand extends GridCommand {
                 data,
                 network.groups(),
                 network.insecureNetwork()));
-        TrackerServer tracker = start(config);
+        network.warnIfInsecure(err());
+        Membership keys = Keys.ofProcess();
+        Authority authority = keys == null ? null : Authority.of(keys).orElse(null);
+        TrackerServer tracker = start(config, authority);
         ClosedAtExit.of(tracker);
+        if (authority != null) {
+            authority.tend();
+            authority
+                    .own()
+                    .folder()
+                    .tracker(new HostPort(
+                            tracker.address().host(), tracker.address().port()));
+        }
         return ServiceLife.serve(
                 out, "tracker - jini://" + tracker.address() + " " + tracker.http(), tracker::awaitClosed);
     }
 
-    private TrackerServer start(TrackerConfig config) throws Exception {
+    private TrackerServer start(TrackerConfig config, @Nullable KeyDesk desk) throws Exception {
         LocalHttp.dropSlow();
         try {
-            return TrackerServer.start(config);
+            return TrackerServer.start(config, desk);
         } catch (BindException e) {
             throw new CommandFailed(ExitCode.TAKEN, e.getMessage() + " (--port " + port + " --http " + http + ")", e);
         }

@@ -89,6 +89,7 @@ public final class WorkerCommand extends GridCommand {
         if (!Files.isRegularFile(file)) {
             throw new CommandFailed(ExitCode.POLICY, "no policy file " + file);
         }
+        network.warnIfInsecure(err());
         WorkerNode worker = WorkerNode.start(config);
         ClosedAtExit.of(worker);
         Registration.await(grid, worker::awaitRegistered);

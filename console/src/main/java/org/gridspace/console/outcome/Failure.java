@@ -15,10 +15,13 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
+import org.gridspace.client.RequestRefused;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.SessionLost;
+import org.gridspace.failure.TaskFailed;
+import org.gridspace.keys.NotAdmitted;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.server.backup.BackupDamaged;
 import org.gridspace.server.host.HostFailed;
@@ -27,6 +30,7 @@ import org.gridspace.server.host.NameTaken;
 import org.gridspace.server.replication.disk.HostTaken;
 import org.gridspace.server.replication.disk.StorageDamaged;
 import org.gridspace.worker.sandbox.SandboxUnavailable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the user is told of an exception that ended a command.
@@ -56,6 +60,21 @@ public record Failure(ExitCode exitCode, String line, List<String> more) {
     /** Finds code and line for {@code thrown}, looking through the wrappers of futures. */
     public static Failure of(Throwable thrown) {
         Throwable e = unwrapped(thrown);
+        Throwable denial = e instanceof CommandFailed ? null : denial(e);
+        return denial == null ? ofOthers(e) : new Failure(ExitCode.DENIED, text(denial));
+    }
+
+    /** The refusal behind a failure, unless it's a task's; null if there is none. */
+    private static @Nullable Throwable denial(Throwable thrown) {
+        for (Throwable e = thrown; e != null && !(e instanceof TaskFailed); e = e.getCause()) {
+            if (e instanceof PolicyDenied || e instanceof NotAdmitted || RequestRefused.denialOf(e) != null) {
+                return e;
+            }
+        }
+        return null;
+    }
+
+    private static Failure ofOthers(Throwable e) {
         if (isOutOfMemory(e)) {
             return new Failure(ExitCode.MEMORY, "out of memory: start it again with a larger -Xmx");
         }
@@ -136,7 +155,7 @@ public record Failure(ExitCode exitCode, String line, List<String> more) {
         if (e instanceof GridUnavailable || e instanceof SessionLost) {
             return ExitCode.UNREACHABLE;
         }
-        return e instanceof PolicyDenied ? ExitCode.DENIED : ExitCode.FAILED;
+        return ExitCode.FAILED;
     }
 
     private static String text(Throwable e) {

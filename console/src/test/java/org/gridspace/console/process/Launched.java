@@ -78,6 +78,13 @@ final class Launched implements AutoCloseable {
         return start(Path.of("").toAbsolutePath(), command, args);
     }
 
+    /** As the member whose keys are in that folder, behind the words that lead to its machine. */
+    static Launched asMember(Path keys, List<String> machine, String... args) {
+        var command = new ArrayList<>(machine);
+        command.addAll(command(List.of("-Dgridspace.keys=" + keys), WITH_TESTS, args));
+        return start(keys.getParent(), command, args);
+    }
+
     /** On a machine that has this name for its loopback address; for root. */
     static Launched gridspaceAt(String name, Path hosts, String... args) throws IOException {
         Files.writeString(hosts, "127.0.0.1 localhost " + name + "\n");

@@ -62,10 +62,14 @@ public final class Occupancy {
     /** Whether a request has been made before, and is answered without being done again. */
     public boolean isKnown(Command.Origin request) {
         Session session = sessions.get(request.session());
+        return isDone(request) || session != null && session.waitsFor(request.sequence());
+    }
+
+    /** Whether a request has been done: repeated, it's answered and not done again. */
+    public boolean isDone(Command.Origin request) {
+        Session session = sessions.get(request.session());
         return session != null
-                && (session.isFinished(request.sequence())
-                        || session.waitsFor(request.sequence())
-                        || session.receipt(request.sequence()) != null);
+                && (session.isFinished(request.sequence()) || session.receipt(request.sequence()) != null);
     }
 
     /** Whether a transaction that the session may use has taken something. */

@@ -5,6 +5,7 @@ import static org.gridspace.server.engine.entries.Checks.refused;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
+import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
@@ -145,6 +146,17 @@ public final class SpaceEngine {
                 state.contents().lastId(),
                 state.waits().lastOrder(),
                 state.transactions().lastId());
+    }
+
+    /** The text that says who may do what; empty if the space was given none. */
+    public String access() {
+        return state.access();
+    }
+
+    /** The type with that number; null if there is none. */
+    public @Nullable EntryType type(int number) {
+        var node = state.types().node(number);
+        return node == null ? null : node.type();
     }
 
     /** How many sessions there are. */

@@ -8,6 +8,7 @@ import org.gridspace.server.engine.command.Parts;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.wire.Request;
+import org.gridspace.wire.WireLimits;
 
 /** Sessions, types, time. */
 final class ServiceForms {
@@ -119,7 +120,12 @@ final class ServiceForms {
                         sink.flag(command.waits());
                         sink.number(command.number());
                     },
-                    source -> new PlainCommand.CutShort(source.number(), source.flag(), source.number())));
+                    source -> new PlainCommand.CutShort(source.number(), source.flag(), source.number())),
+            CommandForm.of(
+                    16,
+                    ServiceCommand.SetAccess.class,
+                    (command, sink) -> sink.string(command.text(), WireLimits.ACCESS_CHARS),
+                    source -> new ServiceCommand.SetAccess(source.string(WireLimits.ACCESS_CHARS, "rights"))));
 
     /** One that isn't known here stops the replica: what follows may mean something else. */
     private static ServiceCommand.RaiseLevel readLevel(ByteSource source) throws MalformedBytesException {

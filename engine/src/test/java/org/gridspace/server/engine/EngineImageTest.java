@@ -50,6 +50,16 @@ class EngineImageTest {
         assertGolden(engine, "image-2.txt");
     }
 
+    @Test
+    void access_thatWasSet_isInTheImage() throws Exception {
+        SpaceEngine engine = RichState.engine(7);
+        engine.apply(new ServiceCommand.RaiseLevel(3), engine.nowMillis(), (request, outcome) -> {});
+        assertThat(restore(Images.of(engine)).access()).isEmpty();
+        engine.apply(
+                new ServiceCommand.SetAccess("ada read * # Größe\n"), engine.nowMillis(), (request, outcome) -> {});
+        assertThat(restore(Images.of(engine)).access()).isEqualTo("ada read * # Größe\n");
+    }
+
     static void assertGolden(SpaceEngine engine, String file) throws Exception {
         String golden;
         try (InputStream in = EngineImageTest.class.getResourceAsStream(file)) {

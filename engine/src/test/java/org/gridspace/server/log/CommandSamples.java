@@ -78,7 +78,8 @@ final class CommandSamples {
                 new ServiceCommand.BeginTerm(-3),
                 new ServiceCommand.RaiseLevel(2),
                 new PlainCommand.AbandonSession(5),
-                new PlainCommand.CutShort(5, true, 300));
+                new PlainCommand.CutShort(5, true, 300),
+                new ServiceCommand.SetAccess("ada read *"));
     }
 
     private static List<Command> ofEntries() {

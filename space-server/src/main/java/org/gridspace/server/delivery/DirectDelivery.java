@@ -12,6 +12,9 @@ import java.util.function.Consumer;
 import net.jini.core.event.RemoteEventListener;
 import org.gridspace.client.EventCourier;
 import org.gridspace.client.SpaceAddress;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
+import org.gridspace.server.access.SessionNames;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
@@ -65,6 +68,10 @@ public final class DirectDelivery implements AutoCloseable {
             EventCourier caller = courier();
             caller.awaitOpen();
             UUID heir = caller.adopt(adoption.registration(), listener(adoption), handback(adoption));
+            Membership keys = Keys.ofProcess();
+            if (keys != null) {
+                heir = SessionNames.of(keys.member(), heir.getMostSignificantBits(), heir.getLeastSignificantBits());
+            }
             var session = new SessionId(heir.getMostSignificantBits(), heir.getLeastSignificantBits());
             result.accept(new ServiceCommand.Adopted(adoption.registration(), session));
         } catch (NotAccepted | IOException | ClassNotFoundException e) {

@@ -20,6 +20,10 @@ import net.jini.export.Exporter;
 import org.gridspace.client.AttributeAdmin;
 import org.gridspace.client.SpaceControl;
 import org.gridspace.discovery.JeriExport;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Member;
+import org.gridspace.server.access.Permits;
+import org.gridspace.server.access.Right;
 import org.gridspace.server.backup.BackupInfo;
 import org.gridspace.server.backup.Backups;
 import org.gridspace.server.net.SpaceServer;
@@ -29,8 +33,7 @@ import org.gridspace.server.service.SpaceService;
  * What administrators call: exported over JERI on the host's own address, with arguments read behind
  * {@link org.gridspace.discovery.JiniFilter}. Thread-safe.
  *
- * <p>It asks nobody who he is: whoever can reach the address may administer, as he may take every entry. Without
- * {@code --insecure-network} that is everybody on this machine and nobody else.
+ * <p>With keys it is for members with the right to administer the space. Without, it is for whoever reaches the address.
  */
 final class HostControl implements SpaceControl, AutoCloseable {
     private static final Logger LOG = System.getLogger(HostControl.class.getName());
@@ -48,15 +51,24 @@ final class HostControl implements SpaceControl, AutoCloseable {
     /** What it acts on, which only exists when its own proxy is registered. */
     private record Host(AttributeAdmin join, Runnable end) {}
 
-    private HostControl(Exporter exporter) {
-        this.exporter = exporter;
+    private HostControl(String address) {
+        this.exporter = JeriExport.on(address, method -> false, (member, method) -> requireAllowed(member));
+    }
+
+    private void requireAllowed(Member member) {
+        SpaceServer space = server.getNow(null);
+        Permits permits = space == null ? null : space.permits(space.address().spaceId());
+        if (permits == null) {
+            throw new PolicyDenied("this host doesn't know yet who may administer the space");
+        } else if (!permits.of(member).contains(Right.ADMINISTER)) {
+            throw new PolicyDenied(permits.refusal(member, Right.ADMINISTER));
+        }
     }
 
     /** Exported, and kept so until it is closed; calls wait for {@link #begin}. */
     static Exported export(String address) throws ExportException {
-        Exporter exporter = JeriExport.on(address, method -> true);
-        HostControl control = new HostControl(exporter);
-        return new Exported(control, (SpaceControl) exporter.export(control));
+        var control = new HostControl(address);
+        return new Exported(control, (SpaceControl) control.exporter.export(control));
     }
 
     /** The object and how others call it. */
@@ -79,7 +91,7 @@ final class HostControl implements SpaceControl, AutoCloseable {
 
     /** The space that backups are made of, and at whose port administrators may call. */
     void serves(SpaceServer space) throws ExportException {
-        space.calls().open(space.address().spaceId(), this);
+        space.calls().open(space.address().spaceId(), this, (member, method) -> requireAllowed(member));
         server.complete(space);
     }
 

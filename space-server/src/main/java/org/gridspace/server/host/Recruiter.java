@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.server.replication.Members;
@@ -38,6 +39,7 @@ final class Recruiter implements AutoCloseable {
     private final int ownReplicas;
     private final Duration replaceAfter;
     private final HostSign sign;
+    private final BiPredicate<UUID, HostPeer> mayKeep;
     private final Map<UUID, Set<String>> voters = new HashMap<>();
     private final Keepers keepers = new Keepers();
     /** Hosts that can't keep a space, and have been named. */
@@ -50,19 +52,31 @@ final class Recruiter implements AutoCloseable {
         return made;
     });
 
-    private Recruiter(ReplicaHost host, GridDiscovery discovery, SpaceAddress own, Keeping keeping, HostSign sign) {
+    private Recruiter(
+            ReplicaHost host,
+            GridDiscovery discovery,
+            SpaceAddress own,
+            Keeping keeping,
+            HostSign sign,
+            BiPredicate<UUID, HostPeer> mayKeep) {
         this.host = host;
         this.discovery = discovery;
         this.own = own;
         this.ownReplicas = keeping.replicas();
         this.replaceAfter = keeping.replaceAfter();
         this.sign = sign;
+        this.mayKeep = mayKeep;
     }
 
-    /** Begins to look now and then. */
+    /** Begins to look now and then; a host that may not keep a space gets no replica of it, and is replaced if it has one. */
     static Recruiter start(
-            ReplicaHost host, GridDiscovery discovery, SpaceAddress own, Keeping keeping, HostSign sign) {
-        var recruiter = new Recruiter(host, discovery, own, keeping, sign);
+            ReplicaHost host,
+            GridDiscovery discovery,
+            SpaceAddress own,
+            Keeping keeping,
+            HostSign sign,
+            BiPredicate<UUID, HostPeer> mayKeep) {
+        var recruiter = new Recruiter(host, discovery, own, keeping, sign, mayKeep);
         recruiter.thread.execute(recruiter::lookNowAndThen);
         return recruiter;
     }
@@ -110,7 +124,8 @@ final class Recruiter implements AutoCloseable {
             List<FollowerView> others = members.of(space);
             tell(space, others);
             List<FollowerView> lost = others.stream()
-                    .filter(other -> other.silentMillis() > replaceAfter.toMillis())
+                    .filter(other ->
+                            other.silentMillis() > replaceAfter.toMillis() || !mayKeep.test(space, other.peer()))
                     .toList();
             int replicas = 1 + others.size();
             int missing = Math.max(wanted, replicas % 2 == 0 ? replicas + 1 : replicas) - replicas;
@@ -156,21 +171,23 @@ final class Recruiter implements AutoCloseable {
         tell(space, members.of(space));
         leavers.forEach(gone -> LOG.log(
                 Level.WARNING,
-                "space " + kept.name() + " is no longer kept at " + gone.peer().address() + ", which was silent for "
-                        + (gone.silentMillis() / 1_000) + " s"));
+                "space " + kept.name() + " is no longer kept at " + gone.peer().address()
+                        + (mayKeep.test(space, gone.peer())
+                                ? ", which was silent for " + (gone.silentMillis() / 1_000) + " s"
+                                : ", which is revoked, or lacks the right to replicate")));
     }
 
     /** Those of an older release can't follow each space, and those that don't answer none. */
     private List<HostPeer> able(Members members, UUID space, List<HostPeer> candidates) throws IOException {
         List<HostPeer> able = new ArrayList<>();
         for (HostPeer candidate : candidates) {
-            if (members.canFollow(space, candidate)) {
+            if (members.canFollow(space, candidate) && mayKeep.test(space, candidate)) {
                 able.add(candidate);
             } else if (passedOver.add(candidate)) {
                 LOG.log(
                         Level.INFO,
                         "space " + space + " isn't given to " + candidate.address()
-                                + ": that host doesn't answer, or runs an older release");
+                                + ": that host doesn't answer, runs an older release, or lacks the right to replicate");
             }
         }
         return able;

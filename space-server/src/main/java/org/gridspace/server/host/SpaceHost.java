@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,6 +25,12 @@ import org.gridspace.discovery.CodebaseJar;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.Marks;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Membership;
+import org.gridspace.server.access.Permits;
+import org.gridspace.server.access.Right;
 import org.gridspace.server.backup.Beginning;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.MemoryLog;
@@ -91,6 +98,12 @@ public final class SpaceHost implements AutoCloseable {
      * @param beginning what is in it; null: nothing, or what its directory keeps
      */
     public static SpaceHost start(SpaceHostConfig config, @Nullable Beginning beginning) throws IOException, NameTaken {
+        Membership keys = Keys.ofProcess();
+        if (keys != null
+                && !keys.member().serves()
+                && !InetAddress.getByName(config.network().host()).isLoopbackAddress()) {
+            throw new PolicyDenied(keys.member() + " may not be a host for others: that needs the role host");
+        }
         Deque<Closing> closings = new ArrayDeque<>();
         try {
             GridDiscovery discovery = GridDiscovery.open(config.network());
@@ -272,11 +285,28 @@ public final class SpaceHost implements AutoCloseable {
         Keeping keeping = Objects.requireNonNull(config.keeping());
         var peer = new HostPeer(replicas.raft().id(), replicas.raft().address(), replicas.clients());
         var sign = new HostSign(discovery, config.name(), peer, keeping.directory());
-        Recruiter recruiter = Recruiter.start(replicas, discovery, host.address, keeping, sign);
+        Recruiter recruiter = Recruiter.start(
+                replicas,
+                discovery,
+                host.address,
+                keeping,
+                sign,
+                (space, other) -> mayKeep(
+                        host.space.server().permits(space), replicas.raft().memberOf(other)));
         host.closings.push(replicas::leave);
         host.closings.push(sign::close);
         host.closings.push(recruiter::close);
         replicas.onFailure(host::fail);
+    }
+
+    /** Without keys no member is known, and every host may. */
+    private static boolean mayKeep(@Nullable Permits permits, @Nullable Member member) {
+        Membership keys = Keys.ofProcess();
+        return keys == null
+                || member == null
+                || permits != null
+                        && !keys.isRevoked(member)
+                        && permits.of(member).contains(Right.REPLICATE);
     }
 
     /** Where it serves, as others see it. */

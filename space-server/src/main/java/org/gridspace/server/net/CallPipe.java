@@ -9,9 +9,12 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.DefaultChannelPromise;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.net.SocketAddress;
 
 /** One direction of a connection that is passed on: what comes in here goes out there, and no more is read before it has. Confined to the event loop. */
@@ -29,23 +32,35 @@ final class CallPipe extends ChannelInboundHandlerAdapter {
      *
      * @param received what has come of it already
      */
-    static void lay(Channel client, ByteBuf received, SocketAddress place) {
+    static void lay(Channel client, ByteBuf received, SocketAddress place, CallDoor door) {
         client.config().setAutoRead(false);
-        ChannelFuture connecting = new Bootstrap()
+        ChannelFuture binding = new Bootstrap()
                 .group(client.eventLoop())
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .handler(new CallPipe(client))
-                .connect(place);
-        Channel server = connecting.channel();
+                .bind(InetAddress.getLoopbackAddress(), 0);
+        Channel server = binding.channel();
         client.pipeline().addLast(new CallPipe(server));
+        ChannelPromise connecting = new DefaultChannelPromise(server, client.eventLoop());
+        binding.addListener(bound -> {
+            if (!bound.isSuccess()) {
+                connecting.setFailure(bound.cause());
+                return;
+            }
+            Runnable forget = door.expect(
+                    server.localAddress(), client.attr(Reception.MEMBER).get());
+            server.closeFuture().addListener(closed -> forget.run());
+            server.connect(place, connecting);
+        });
         connecting.addListener(connected -> {
             if (connected.isSuccess()) {
                 server.read();
                 send(received, server, client);
             } else {
                 received.release();
+                server.close();
                 client.close();
             }
         });

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.keys.Member;
 import org.gridspace.server.memory.Errors;
 import org.gridspace.server.service.Attachment;
 import org.gridspace.server.service.ReplyPort;
@@ -72,6 +73,12 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
+        enter();
+    }
+
+    /** Begins with a connection that is active already. */
+    void takeOver() {
+        channel.pipeline().addLast(this);
         enter();
     }
 
@@ -270,7 +277,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
         }
         ByteBuf soFar = Unpooled.wrappedBuffer(received.drain());
         channel.pipeline().remove(this);
-        CallPipe.lay(channel, soFar, place);
+        CallPipe.lay(channel, soFar, place, loop.doors().calls());
     }
 
     private void refuseIfItWaits() {
@@ -364,6 +371,11 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
     @Override
     public int newestVersion() {
         return preface == null ? WireLimits.OLDEST_VERSION : preface.highestVersion();
+    }
+
+    @Override
+    public @Nullable Member member() {
+        return channel.attr(Reception.MEMBER).get();
     }
 
     @Override

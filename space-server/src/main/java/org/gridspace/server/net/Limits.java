@@ -10,6 +10,11 @@ import java.time.Duration;
  * @param unsentBytes most reply bytes that wait for a slow reader before its connection is closed
  */
 public record Limits(int connections, Duration handshake, int unsentBytes) {
+    /** Most connections of one member, where there are keys: a quarter of all. */
+    public int connectionsOfAMember() {
+        return Math.max(1, connections / 4);
+    }
+
     /** 4096 connections, 10 s, 64 MiB. */
     public static Limits standard() {
         return new Limits(4096, Duration.ofSeconds(10), 64 << 20);

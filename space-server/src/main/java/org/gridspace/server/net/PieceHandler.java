@@ -11,10 +11,16 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.keys.Member;
+import org.gridspace.server.access.Needs;
+import org.gridspace.server.access.Permits;
+import org.gridspace.server.access.Right;
 import org.gridspace.server.memory.Errors;
 import org.gridspace.server.piece.PieceDesk;
+import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.FarewellCode;
 import org.gridspace.wire.FrameBuffer;
@@ -39,6 +45,7 @@ final class PieceHandler extends ChannelInboundHandlerAdapter {
     private final SpaceLoop loop;
     private final Channel channel;
     private final PieceDesk.Visitor visitor;
+    private final boolean ofHost;
     private final FrameBuffer received;
     private final Future<?> silenceCheck;
     private boolean busy;
@@ -50,7 +57,7 @@ final class PieceHandler extends ChannelInboundHandlerAdapter {
         this.loop = loop;
         this.channel = channel;
         this.received = received;
-        boolean ofHost = client.has(ClientPreface.OF_A_HOST);
+        this.ofHost = client.has(ClientPreface.OF_A_HOST);
         PieceDesk desk = loop.doors().pieces();
         this.visitor = ofHost ? desk.hostVisitor() : desk.visitor(loop::others);
         this.silenceCheck = channel.eventLoop()
@@ -104,7 +111,7 @@ final class PieceHandler extends ChannelInboundHandlerAdapter {
                     busy = true;
                     PieceRequest request = request(frame);
                     received.trim();
-                    visitor.ask(request, this::answer);
+                    ask(request);
                 }
             }
             channel.config().setAutoRead(!busy && received.size() <= WireLimits.PIECE_FRAME_BYTES);
@@ -112,6 +119,25 @@ final class PieceHandler extends ChannelInboundHandlerAdapter {
             LOG.log(Level.WARNING, "closed the connection from " + channel.remoteAddress() + ": " + e.getMessage());
             end(FarewellCode.PROTOCOL, String.valueOf(e.getMessage()));
         }
+    }
+
+    private void ask(PieceRequest request) {
+        Member member = channel.attr(Reception.MEMBER).get();
+        if (member != null && !ofHost && !loop.service().isOpen() && !loop.isLedElsewhere()) {
+            answer(new Reply.Refused(
+                    request.sequence(), Refusal.UNREACHABLE, "this host doesn't know yet who may do what"));
+            return;
+        } else if (member != null) {
+            Permits permits = loop.service().permits();
+            Set<Right> rights = permits.of(member);
+            Right ofOthers = rights.contains(Right.REPLICATE) ? null : Right.REPLICATE;
+            Right missing = ofHost ? ofOthers : Needs.missing(request, rights, type -> null);
+            if (missing != null) {
+                answer(new Reply.Refused(request.sequence(), Refusal.DENIED, permits.refusal(member, missing)));
+                return;
+            }
+        }
+        visitor.ask(request, this::answer);
     }
 
     /** On any thread. */

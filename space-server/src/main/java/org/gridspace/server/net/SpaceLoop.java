@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.server.access.Permits;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.OutsideCommand;
@@ -83,6 +85,8 @@ final class SpaceLoop {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+        boolean isAlone = InetAddress.getByName(config.host()).isLoopbackAddress();
+        service.guardWith(new Permits(name, doors.member(), isAlone));
     }
 
     private CommandLog make(CommandLog.Maker log, CommandLog.Replica replica, int port) {

@@ -20,12 +20,16 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
+import org.gridspace.server.access.Permits;
 import org.gridspace.server.delivery.DirectDelivery;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
@@ -90,7 +94,8 @@ public final class SpaceServer implements AutoCloseable {
 
     /** As {@link #start(SpaceServerConfig)}, and says how foreign transactions' managers are asked. */
     public static SpaceServer start(SpaceServerConfig config, Polling polling) throws IOException {
-        return start(config, polling, (replica, thread, port) -> new MemoryLog(replica), Standing.UNHEARD);
+        return start(
+                config, polling, (replica, thread, port) -> new MemoryLog(replica), Standing.UNHEARD, Keys.ofProcess());
     }
 
     /**
@@ -101,20 +106,37 @@ public final class SpaceServer implements AutoCloseable {
      */
     public static SpaceServer start(SpaceServerConfig config, CommandLog.Maker log, Standing standing)
             throws IOException {
-        return start(config, Polling.DEFAULT, log, standing);
+        return start(config, Polling.DEFAULT, log, standing, Keys.ofProcess());
     }
 
-    private static SpaceServer start(SpaceServerConfig config, Polling polling, CommandLog.Maker log, Standing standing)
+    /** As {@link #start(SpaceServerConfig)}, as that member and not as this process's. */
+    public static SpaceServer start(SpaceServerConfig config, Membership keys) throws IOException {
+        return start(
+                config, Polling.DEFAULT, (replica, thread, port) -> new MemoryLog(replica), Standing.UNHEARD, keys);
+    }
+
+    private static SpaceServer start(
+            SpaceServerConfig config,
+            Polling polling,
+            CommandLog.Maker log,
+            Standing standing,
+            @Nullable Membership keys)
             throws IOException {
         EventLoopGroup group = threadFor(config);
         boolean started = false;
         try {
             var accepted = new DefaultChannelGroup(group.next());
             var loop = new AtomicReference<SpaceLoop>();
-            Channel listening = listen(config, group, loop, accepted);
+            Channel listening = listen(config, group, loop, accepted, keys);
             int port = ((InetSocketAddress) listening.localAddress()).getPort();
             var space = new SpaceLoop(
-                    config, group.next(), new Doors(new PieceDesk(config.pieces())), polling, log, port, standing);
+                    config,
+                    group.next(),
+                    new Doors(new PieceDesk(config.pieces()), keys),
+                    polling,
+                    log,
+                    port,
+                    standing);
             loop.set(space);
             var address = new SpaceAddress(config.host(), port, config.spaceId(), config.name());
             var server = new SpaceServer(address, group, listening, accepted, space, config);
@@ -174,8 +196,13 @@ public final class SpaceServer implements AutoCloseable {
 
     /** Binds the port; accepts nobody before there is a loop. */
     private static Channel listen(
-            SpaceServerConfig config, EventLoopGroup group, AtomicReference<SpaceLoop> loop, ChannelGroup accepted)
+            SpaceServerConfig config,
+            EventLoopGroup group,
+            AtomicReference<SpaceLoop> loop,
+            ChannelGroup accepted,
+            @Nullable Membership keys)
             throws IOException {
+        Reception reception = keys == null ? null : new Reception(keys, config.limits());
         var bound = new ServerBootstrap()
                 .group(group)
                 .channel(NioServerSocketChannel.class)
@@ -189,11 +216,19 @@ public final class SpaceServer implements AutoCloseable {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         accepted.add(channel);
-                        channel.pipeline().addLast(new FrameHandler(Objects.requireNonNull(loop.get()), channel));
+                        SpaceLoop space = Objects.requireNonNull(loop.get());
+                        if (reception == null) {
+                            channel.pipeline().addLast(new FrameHandler(space, channel));
+                        } else {
+                            reception.receive(channel, () -> new FrameHandler(space, channel).takeOver());
+                        }
                     }
                 })
                 .bind(InetAddress.getByName(config.host()), config.port())
                 .awaitUninterruptibly();
+        if (reception != null) {
+            bound.channel().closeFuture().addListener(closed -> reception.close());
+        }
         if (bound.isSuccess()) {
             return bound.channel();
         }
@@ -206,6 +241,12 @@ public final class SpaceServer implements AutoCloseable {
     /** Where it listens. */
     public SpaceAddress address() {
         return address;
+    }
+
+    /** What members may do in a space that this process keeps; null if it doesn't. */
+    public @Nullable Permits permits(UUID space) {
+        SpaceLoop its = loop.doors().find(space);
+        return its == null ? null : its.service().permits();
     }
 
     /** What is called over JERI at the same port. */

@@ -27,6 +27,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.StateMachine;
+import org.gridspace.keys.Member;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.disk.FolderForce;
 import org.gridspace.server.replication.disk.HostDirectory;
@@ -41,6 +42,7 @@ import org.gridspace.server.replication.log.RatisLog;
 import org.gridspace.server.replication.log.ReplicaContext;
 import org.gridspace.server.replication.peers.HostLine;
 import org.gridspace.server.replication.peers.HostPeer;
+import org.gridspace.server.replication.peers.HostTls;
 import org.gridspace.server.replication.peers.Roster;
 import org.gridspace.server.replication.peers.SuspectedReplica;
 import org.gridspace.server.replication.ratis.HostLoops;
@@ -65,6 +67,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
     private final RaftProperties properties;
     private final Parameters parameters;
     private final int port;
+    private final @Nullable HostTls tls;
     private final ProvingRpc.Proofs proofs = new ProvingRpc.Proofs();
     private final Map<UUID, HostedGroup> groups = new ConcurrentHashMap<>();
     private final ReadAhead ahead;
@@ -90,18 +93,21 @@ public final class RaftHost implements AutoCloseable, HostServices {
         this.properties = RaftSettings.of(config, directory.groups(), port);
         this.parameters = new Parameters();
         ProvingRpc.listen(parameters, proofs);
-        if (config.tls() != null) {
-            GrpcConfigKeys.TLS.setConf(parameters, config.tls());
+        this.tls = config.keys() == null ? null : new HostTls(config.keys());
+        if (tls != null) {
+            GrpcConfigKeys.TLS.setConf(parameters, tls.config());
         }
         this.housekeeping = new Housekeeping(this, directory);
-        var hosts = new HostLine(config.tls());
+        var hosts = new HostLine(tls);
         this.recognition = new Recognition(directory, hosts);
         this.neighbours = new Neighbours(housekeeping, hosts, recognition);
         GrpcServices.Customizer line = HostLine.answering(neighbours::answer, this::roster);
         var succession = new Succession(this);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (server, types) -> succession.customize(line.customize(loops.customize(server, types), types), types));
+                (server, types) -> succession.customize(
+                        line.customize(loops.customize(tls == null ? server : server.intercept(tls), types), types),
+                        types));
         this.server = build();
         this.proxies = new PeerProxies(server);
         this.members = new Members(this);
@@ -179,6 +185,11 @@ public final class RaftHost implements AutoCloseable, HostServices {
     /** Where other hosts reach this one: HOST:PORT. */
     public String address() {
         return HostPort.text(config.address(), port);
+    }
+
+    /** Who has last answered at a host's address; null if nobody has, or there are no keys. */
+    public @Nullable Member memberOf(HostPeer other) {
+        return tls == null ? null : tls.memberAt(other.address());
     }
 
     /** Decides from here on which spaces of others get a replica here. */

@@ -2,7 +2,8 @@ package org.gridspace.server.replication;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
 import org.gridspace.server.engine.command.Level;
 import org.gridspace.server.replication.disk.RealPath;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param pipeline how many batches of a space are on their way at once, 1 to 8
  * @param level the newest level of a space that the host can follow
  * @param acceptsLoss whether a space that nobody else has goes on without what is missing of it
- * @param tls keys and certificates for the traffic between hosts; null for none, which is for the loopback interface only
+ * @param keys who the host is to others; null where there are none
  */
 public record RaftHostConfig(
         Path directory,
@@ -31,7 +32,7 @@ public record RaftHostConfig(
         int pipeline,
         int level,
         boolean acceptsLoss,
-        @Nullable GrpcTlsConfig tls) {
+        @Nullable Membership keys) {
     /** Finds out where the directory is, and checks the bounds. */
     public RaftHostConfig {
         directory = RealPath.of(directory);
@@ -47,7 +48,16 @@ public record RaftHostConfig(
     /** On the loopback interface, any free port, election after 3 s, a snapshot each 64 MiB of log. */
     public static RaftHostConfig in(Path directory, Durability durability) {
         return new RaftHostConfig(
-                directory, "127.0.0.1", 0, durability, Duration.ofSeconds(3), 64L << 20, 1, Level.NEWEST, false, null);
+                directory,
+                "127.0.0.1",
+                0,
+                durability,
+                Duration.ofSeconds(3),
+                64L << 20,
+                1,
+                Level.NEWEST,
+                false,
+                Keys.ofProcess());
     }
 
     /** The same at another address and port. */
@@ -62,36 +72,45 @@ public record RaftHostConfig(
                 pipeline,
                 level,
                 acceptsLoss,
-                tls);
+                keys);
     }
 
     /** The same with another time until an election. */
     public RaftHostConfig election(Duration newElection) {
         return new RaftHostConfig(
-                directory, address, port, durability, newElection, snapshotLogBytes, pipeline, level, acceptsLoss, tls);
+                directory,
+                address,
+                port,
+                durability,
+                newElection,
+                snapshotLogBytes,
+                pipeline,
+                level,
+                acceptsLoss,
+                keys);
     }
 
     /** The same with snapshots after another growth of the log. */
     public RaftHostConfig snapshotLogBytes(long bytes) {
         return new RaftHostConfig(
-                directory, address, port, durability, election, bytes, pipeline, level, acceptsLoss, tls);
+                directory, address, port, durability, election, bytes, pipeline, level, acceptsLoss, keys);
     }
 
     /** The same with another number of batches on their way. */
     public RaftHostConfig pipeline(int batches) {
         return new RaftHostConfig(
-                directory, address, port, durability, election, snapshotLogBytes, batches, level, acceptsLoss, tls);
+                directory, address, port, durability, election, snapshotLogBytes, batches, level, acceptsLoss, keys);
     }
 
     /** The same as a host of the release that knows this level as the newest. */
     public RaftHostConfig level(int newest) {
         return new RaftHostConfig(
-                directory, address, port, durability, election, snapshotLogBytes, pipeline, newest, acceptsLoss, tls);
+                directory, address, port, durability, election, snapshotLogBytes, pipeline, newest, acceptsLoss, keys);
     }
 
     /** The same, which goes on without what is missing of a space that nobody else has. */
     public RaftHostConfig acceptingLoss() {
         return new RaftHostConfig(
-                directory, address, port, durability, election, snapshotLogBytes, pipeline, level, true, tls);
+                directory, address, port, durability, election, snapshotLogBytes, pipeline, level, true, keys);
     }
 }

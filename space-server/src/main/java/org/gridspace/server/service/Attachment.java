@@ -1,12 +1,19 @@
 package org.gridspace.server.service;
 
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.gridspace.insight.Answer;
+import org.gridspace.keys.Member;
+import org.gridspace.server.access.AccessRules;
+import org.gridspace.server.access.Right;
+import org.gridspace.server.access.SessionNames;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
+import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.FarewellCode;
 import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
@@ -39,6 +46,8 @@ public final class Attachment {
     private long leaseMillis;
     private long renewedAtMillis;
     private int underWay;
+    /** Those of its member when the session was opened: the connection ends when they change. */
+    private Set<Right> rights = Set.of();
 
     Attachment(SpaceService service, ReplyPort port) {
         this(service, port, Request::since);
@@ -57,6 +66,53 @@ public final class Attachment {
      * @throws WireFormatException if the request isn't allowed at this point; the connection is to be closed
      */
     public void handle(Request request) throws WireFormatException {
+        Member member = port.member();
+        if (member == null) {
+            handleAllowed(request);
+            return;
+        }
+        String denial = state == State.ATTACHED ? service.denialOf(request, session, member, rights) : null;
+        if (denial == null) {
+            handleAllowed(SessionNames.bound(member, request));
+        } else {
+            refuse(request.sequence(), Refusal.DENIED, denial);
+        }
+    }
+
+    /** If this member's have, its client comes again and repeats what waits, which is judged anew. Until then it gets nothing. */
+    void rightsChanged() {
+        Member member = port.member();
+        if (member != null
+                && state == State.ATTACHED
+                && !service.permits().of(member).equals(rights)) {
+            port.end(FarewellCode.CLOSING, "the rights of " + member + " have changed");
+            disconnected();
+        }
+    }
+
+    private void access(AccessRequest request) {
+        long sequence = request.sequence();
+        if (service.isScoped(session)) {
+            refuse(sequence, Refusal.OUT_OF_SCOPE, "not for a task");
+            return;
+        }
+        Command command = new PlainCommand.RenewSession(session);
+        try {
+            if (!request.text().isEmpty()) {
+                command = new ServiceCommand.SetAccess(
+                        AccessRules.parse(request.text()).text());
+            }
+        } catch (IllegalArgumentException e) {
+            refuse(sequence, Refusal.BAD_REQUEST, "that isn't a text of rights");
+            return;
+        }
+        service.submit(
+                command,
+                (outcome, now) ->
+                        port.send(new Reply.AccessIs(sequence, service.permits().text())));
+    }
+
+    private void handleAllowed(Request request) throws WireFormatException {
         boolean opens = request instanceof Request.OpenSession || request instanceof Request.AttachSession;
         if (state == State.LEAVING && !opens) {
             return; // another thread of the client's was about to ask that: nobody waits for an answer
@@ -72,6 +128,10 @@ public final class Attachment {
         }
         if (request instanceof Request.Ask || request instanceof Request.Introduce) {
             look(request);
+            return;
+        }
+        if (request instanceof AccessRequest access) {
+            access(access);
             return;
         }
         if (request instanceof PieceRequest) {
@@ -202,9 +262,17 @@ public final class Attachment {
 
     /** Tells the client of an event. */
     void happened(Completions.Event event) {
-        if (state == State.ATTACHED) {
+        if (state == State.ATTACHED && mayHear(event)) {
             port.send(Replies.of(event));
         }
+    }
+
+    /** The host's own member hears for the listeners that the space calls itself. */
+    private boolean mayHear(Completions.Event event) {
+        Member member = port.member();
+        return member == null
+                || service.permits().isHost(member)
+                || rights.contains(Right.NOTIFY) && (event.entry() == null || rights.contains(Right.READ));
     }
 
     /** Tells a client that can make use of it what the space speaks, unless that's the first version. */
@@ -252,6 +320,8 @@ public final class Attachment {
                 session = opened.session();
                 attachment = opened.attachment();
                 commands = new Commands(session, port.peer());
+                Member member = port.member();
+                rights = member == null ? rights : service.permits().of(member);
                 leaseMillis = opened.leaseMillis();
                 renewedAtMillis = now;
                 service.attach(session, this);

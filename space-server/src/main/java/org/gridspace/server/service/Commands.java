@@ -4,6 +4,7 @@ import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Request;
@@ -100,6 +101,11 @@ record Commands(long session, String peer) implements RequestVisitor<Command> {
 
     @Override
     public Command openInput(PieceRequest.OpenInput request) {
+        throw noCommand(request);
+    }
+
+    @Override
+    public Command access(AccessRequest request) {
         throw noCommand(request);
     }
 

@@ -1,8 +1,10 @@
 package org.gridspace.server.service;
 
+import org.gridspace.keys.Member;
 import org.gridspace.wire.FarewellCode;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.WireLimits;
+import org.jspecify.annotations.Nullable;
 
 /** The way back to one client. Called on the service's thread; never calls back. */
 public interface ReplyPort {
@@ -20,6 +22,11 @@ public interface ReplyPort {
     /** The client's address, as text; empty if it has none. */
     default String peer() {
         return "";
+    }
+
+    /** Who the client has proved to be; null where there are no keys, and everybody may do everything. */
+    default @Nullable Member member() {
+        return null;
     }
 
     /** Says good-bye and closes the connection. */

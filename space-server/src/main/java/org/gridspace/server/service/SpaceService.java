@@ -5,11 +5,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
+import org.gridspace.keys.Member;
+import org.gridspace.server.access.Needs;
+import org.gridspace.server.access.Permits;
+import org.gridspace.server.access.Right;
 import org.gridspace.server.engine.Occupancy;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
@@ -23,6 +29,8 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.memory.HeapRoom;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 import org.gridspace.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +76,7 @@ public final class SpaceService {
     private @Nullable Consumer<Completions.Adoption> adopter;
     private final List<Completions.Event> toldWhileAttaching = new ArrayList<>();
     private boolean attaching;
+    private Permits permits = new Permits("", null, false);
 
     /**
      * A service for an empty space.
@@ -111,6 +120,38 @@ public final class SpaceService {
     /** Lets the log drive it from here on. */
     public void start() {
         log.start();
+    }
+
+    /** From now on these say what members may do; before {@link #start}. */
+    public void guardWith(Permits ofThisSpace) {
+        permits = ofThisSpace;
+        permits.follow(engine.access());
+    }
+
+    /** What members may do. From any thread. */
+    public Permits permits() {
+        return permits;
+    }
+
+    /**
+     * Why a member may not ask that; null if it may. What is done already is answered as before, whatever has become of its rights since.
+     *
+     * @param session 0 for none yet
+     */
+    @Nullable
+    String denialOf(Request request, long session, Member member, Set<Right> rights) {
+        // A scoped session has numbers of its own for types, and nothing but its task's job.
+        Right missing =
+                Needs.missing(request, rights, type -> engine.isScoped(session) ? EntryType.ANY : engine.type(type));
+        boolean isRepeated = missing != null
+                && request instanceof Operation
+                && occupancy.isDone(new Command.Origin(session, request.sequence()));
+        return missing == null || isRepeated ? null : permits.refusal(member, missing);
+    }
+
+    /** Whether a session is that of a task. */
+    boolean isScoped(long session) {
+        return engine.isScoped(session);
     }
 
     /** Whether clients are served: this replica leads. */
@@ -346,6 +387,9 @@ public final class SpaceService {
         if (engine.level() != level) {
             attached.values().forEach(Attachment::tellVersion);
         }
+        if (command instanceof ServiceCommand.SetAccess && permits.follow(engine.access())) {
+            alarm.in(0, () -> List.copyOf(attached.values()).forEach(Attachment::rightsChanged));
+        }
         if (!leads) {
             admission.followed(occupancy);
         }
@@ -375,6 +419,7 @@ public final class SpaceService {
         @Override
         public void adopt(SpaceEngine restored) {
             engine = restored;
+            permits.follow(engine.access());
             occupancy = new Occupancy(engine);
             onlookers.begin(engine);
         }

@@ -15,6 +15,8 @@ import net.jini.jeri.tcp.TcpEndpoint;
 import org.gridspace.client.RelayedManager;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.jeri.ProxyFilter;
+import org.gridspace.keys.GridSockets;
+import org.gridspace.keys.Keys;
 
 /**
  * Reads managers, participants and listeners that clients have sent. Nothing is downloaded, no distributed garbage collection begins, and
@@ -109,6 +111,9 @@ public final class StrangerReader {
         protected Object resolveObject(Object read) throws IOException {
             if (read instanceof TcpEndpoint endpoint) {
                 rule.check(endpoint.getHost());
+                if (Keys.ofProcess() != null && endpoint.getSocketFactory() == null) {
+                    requireThisMachine(endpoint.getHost()); // nothing leaves it in the clear
+                }
             } else if (read instanceof SpaceAddress space) {
                 rule.check(space.host());
             } else if (read instanceof SpaceAddress.Replica replica) {
@@ -122,7 +127,8 @@ public final class StrangerReader {
         }
 
         private String end(BasicObjectEndpoint object) throws IOException {
-            if (object.getEndpoint() instanceof TcpEndpoint endpoint && endpoint.getSocketFactory() == null) {
+            if (object.getEndpoint() instanceof TcpEndpoint endpoint
+                    && (endpoint.getSocketFactory() == null || endpoint.getSocketFactory() instanceof GridSockets)) {
                 return endpoint.getHost() + ":" + endpoint.getPort();
             }
             throw new InvalidObjectException("not reached over plain TCP");

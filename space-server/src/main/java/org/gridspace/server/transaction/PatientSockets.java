@@ -6,6 +6,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.jeri.OwnSockets;
+import org.gridspace.keys.DoorSocket;
+import org.gridspace.keys.Keys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,7 @@ final class PatientSockets extends OwnSockets {
 
     @Override
     public ServerSocket createServerSocket() throws IOException {
-        var socket = new ServerSocket() {
+        var socket = new DoorSocket(Keys.ofProcess(), null) {
             @Override
             public Socket accept() throws IOException {
                 try {

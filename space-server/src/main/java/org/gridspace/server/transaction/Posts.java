@@ -14,6 +14,7 @@ import net.jini.export.Exporter;
 import net.jini.jeri.tcp.TcpServerEndpoint;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.jeri.GuardedExport;
+import org.gridspace.jeri.OwnSockets;
 import org.gridspace.server.stranger.NotAccepted;
 
 /** The participants that this space has exported, one for each manager, where they were when it was started the last time. Thread-safe. */
@@ -48,7 +49,7 @@ final class Posts {
     }
 
     private static TcpServerEndpoint endpoint(String host, int port, PatientSockets sockets) {
-        return TcpServerEndpoint.getInstance(GridNetwork.advertised(host), port, null, sockets);
+        return TcpServerEndpoint.getInstance(GridNetwork.advertised(host), port, OwnSockets.toHere(), sockets);
     }
 
     /**

@@ -162,8 +162,10 @@ class PiecesOverTheWireTest {
                 PieceDesk.Visitor visitorOfLate = late.visitor(() -> List.of(endpoint(other)))) {
             assertThat(ask(visitor, new PieceRequest.Put(1, name, bytes))).isEqualTo(new Reply.Done(1));
             Reply found = ask(visitorOfLate, new PieceRequest.Get(2, name));
-            assertThat(found).isInstanceOfSatisfying(Reply.PieceIs.class, piece -> assertThat(piece.bytes())
-                    .isEqualTo(bytes));
+            assertThat(found)
+                    .isInstanceOfSatisfying(
+                            Reply.PieceIs.class,
+                            piece -> assertThat(piece.bytes()).isEqualTo(bytes));
         }
     }
 

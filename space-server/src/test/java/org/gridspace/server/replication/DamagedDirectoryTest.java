@@ -249,8 +249,10 @@ class DamagedDirectoryTest {
                 for (Path host : hosts) {
                     places.add(start(host, space.space(), age::config));
                 }
-                await(done).atMost(Place.SOON).until(() -> places.stream()
-                        .anyMatch(place -> place.journal().isLeading()));
+                await(done)
+                        .atMost(Place.SOON)
+                        .until(() -> places.stream()
+                                .anyMatch(place -> place.journal().isLeading()));
                 assertThat(leader(places).journal().numbers()).as(done).isEqualTo(Place.upTo(space.count()));
             } finally {
                 places.forEach(Place::close);

@@ -181,8 +181,9 @@ class RecognitionTest {
 
     /** Until what is written has another time than the file: a copy made in the same tick of the file system's clock couldn't be told from it. */
     private void awaitLater(Path file) {
-        await().pollInterval(Duration.ofMillis(1)).until(() -> !Files.getAttribute(file, "unix:ctime")
-                .equals(Files.getAttribute(Files.write(directory.resolve("tick"), new byte[1]), "unix:ctime")));
+        await().pollInterval(Duration.ofMillis(1))
+                .until(() -> !Files.getAttribute(file, "unix:ctime")
+                        .equals(Files.getAttribute(Files.write(directory.resolve("tick"), new byte[1]), "unix:ctime")));
     }
 
     @Test

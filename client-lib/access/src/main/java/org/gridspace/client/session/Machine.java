@@ -8,7 +8,10 @@ import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
 import org.gridspace.vocabulary.Moment;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a client needs of the machine that it runs on: clocks, chance, threads that wait for one another, and the network. This one is the
@@ -94,6 +97,11 @@ public class Machine {
     /** A channel that isn't connected yet. */
     public SocketChannel channel() throws IOException {
         return SelectorProvider.provider().openSocketChannel();
+    }
+
+    /** Who the client is to a space with keys; null if it has none. */
+    public @Nullable Membership keys() {
+        return isReal() ? Keys.ofProcess() : null;
     }
 
     /** What waits for channels. */

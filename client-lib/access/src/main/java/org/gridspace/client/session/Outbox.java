@@ -2,7 +2,6 @@ package org.gridspace.client.session;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.RequestCodec;
 import org.gridspace.wire.WireWriter;
@@ -18,7 +17,7 @@ final class Outbox {
     private static final int SLICE_BYTES = 64 << 10;
 
     private final Machine machine;
-    private final SocketChannel channel;
+    private final Line line;
     private WireWriter gathering = new WireWriter(4096);
     private WireWriter leaving = new WireWriter(4096);
     private ByteBuffer rest = ByteBuffer.allocate(0);
@@ -29,9 +28,9 @@ final class Outbox {
     private volatile long lastWriteNanos;
     private volatile long lastAddedNanos;
 
-    Outbox(Machine machine, SocketChannel channel) {
+    Outbox(Machine machine, Line line) {
         this.machine = machine;
-        this.channel = channel;
+        this.line = line;
         this.lastWriteNanos = machine.nanoTime();
         this.lastAddedNanos = lastWriteNanos;
     }
@@ -91,6 +90,9 @@ final class Outbox {
 
     /** Goes on after {@link #flush} or this method has answered false. */
     boolean resume() throws IOException {
+        if (!rest.hasRemaining() && !line.write(rest)) {
+            return false; // the line has taken the last bytes, and not sent them
+        }
         while (next()) {
             while (rest.hasRemaining()) {
                 if (!writeSlice()) {
@@ -105,8 +107,7 @@ final class Outbox {
         int end = rest.limit();
         rest.limit(Math.min(end, rest.position() + SLICE_BYTES));
         try {
-            channel.write(rest);
-            return !rest.hasRemaining();
+            return line.write(rest);
         } finally {
             rest.limit(end);
         }

@@ -2,6 +2,7 @@ package org.gridspace.client.session;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.keys.NotAdmitted;
 import org.gridspace.wire.FarewellCode;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
@@ -210,8 +211,10 @@ final class SessionLoop implements Runnable {
                 return null;
             } catch (SessionEnded e) {
                 return e;
-            } catch (WrongSpace e) {
-                if (session.whereabouts().count() == 1) {
+            } catch (WrongSpace | NotAdmitted e) {
+                if (e instanceof NotAdmitted refusal
+                        ? refusal.isForGood()
+                        : session.whereabouts().count() == 1) {
                     isOutOfReach = true;
                     unreached = e;
                     return e;

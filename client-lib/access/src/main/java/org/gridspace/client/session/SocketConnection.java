@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -14,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.keys.Membership;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.FrameBuffer;
 import org.gridspace.wire.Reply;
@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SocketConnection implements Connection {
     private static final long GATHERING_NANOS = 50_000;
-    private static final int READ_BYTES = 64 << 10;
 
     private final Machine machine;
     private final SocketChannel channel;
@@ -40,18 +39,23 @@ final class SocketConnection implements Connection {
     private final SelectionKey key;
     private final Outbox outbox;
     private final FrameBuffer frames = new FrameBuffer();
-    private final ByteBuffer received = ByteBuffer.allocateDirect(READ_BYTES);
+    private final Line line;
     private volatile long heardAtNanos;
     /** Whether the outbox has left its rest to the reading thread. */
     private volatile boolean restIsOurs;
 
-    private SocketConnection(Machine machine, SocketChannel channel, Selector selector) throws IOException {
+    private SocketConnection(Machine machine, SocketChannel channel, Selector selector, Endpoint address, long deadline)
+            throws IOException {
         this.machine = machine;
         this.heardAtNanos = machine.nanoTime();
         this.channel = channel;
         this.selector = selector;
         this.key = channel.register(selector, SelectionKey.OP_READ);
-        this.outbox = new Outbox(machine, channel);
+        Membership keys = machine.keys();
+        this.line = keys == null
+                ? Line.plain(channel)
+                : TlsLine.enter(channel, keys, address, () -> await(machine, selector, address, deadline));
+        this.outbox = new Outbox(machine, line);
     }
 
     /**
@@ -67,6 +71,10 @@ final class SocketConnection implements Connection {
     /** As {@link #open(Machine, Endpoint, long)}, and says what the connection is for. */
     static SocketConnection open(Machine machine, Endpoint address, long timeoutMillis, ClientPreface client)
             throws IOException {
+        Membership keys = machine.keys();
+        if (keys != null) {
+            keys.renewal().soon();
+        }
         long deadline = machine.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         var target = new InetSocketAddress(address.host(), address.port());
         if (target.isUnresolved()) {
@@ -79,7 +87,7 @@ final class SocketConnection implements Connection {
             channel.socket().connect(target, (int) Math.min(Integer.MAX_VALUE, timeoutMillis));
             channel.configureBlocking(false);
             selector = machine.selector();
-            var connection = new SocketConnection(machine, channel, selector);
+            var connection = new SocketConnection(machine, channel, selector, address, deadline);
             connection.greet(client, address, deadline);
             return connection;
         } catch (IOException | RuntimeException e) {
@@ -95,14 +103,10 @@ final class SocketConnection implements Connection {
         var preface = new WireWriter(ClientPreface.BYTES + ClientPreface.SPACE_BYTES);
         client.write(preface);
         ClientPreface.writeSpace(address.spaceId(), preface);
-        channel.write(preface.view());
+        line.write(preface.view());
         WireReader answer = frames.nextBytes(ServerPreface.BYTES);
         while (answer == null) {
-            long left = deadline - machine.nanoTime();
-            if (left <= 0) {
-                throw new SocketTimeoutException("no answer from " + address);
-            }
-            await(left);
+            await(machine, selector, address, deadline);
             receive();
             answer = frames.nextBytes(ServerPreface.BYTES);
         }
@@ -153,7 +157,7 @@ final class SocketConnection implements Connection {
     @Override
     public void awaitInput(long nanos) throws IOException {
         flush(true);
-        await(nanos);
+        await(selector, nanos);
         outbox.attend();
     }
 
@@ -162,7 +166,15 @@ final class SocketConnection implements Connection {
         flush(true);
     }
 
-    private void await(long nanos) throws IOException {
+    private static void await(Machine machine, Selector selector, Endpoint address, long deadline) throws IOException {
+        long left = deadline - machine.nanoTime();
+        if (left <= 0) {
+            throw new SocketTimeoutException("no answer from " + address);
+        }
+        await(selector, left);
+    }
+
+    private static void await(Selector selector, long nanos) throws IOException {
         long millis = nanos == Long.MAX_VALUE ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos + 999_999));
         selector.select(ready -> {}, millis);
     }
@@ -180,14 +192,12 @@ final class SocketConnection implements Connection {
         if (restIsOurs) {
             sendRest();
         }
-        int read = channel.read(received);
+        int read = line.read(frames);
         if (read < 0) {
             throw new EOFException("the space closed the connection");
         }
         if (read > 0) {
             heardAtNanos = machine.nanoTime();
-            frames.append(received.flip());
-            received.clear();
         }
     }
 

@@ -10,6 +10,7 @@ public sealed interface ServiceCommand extends Command
                 ServiceCommand.Adopted,
                 ServiceCommand.BeginTerm,
                 ServiceCommand.RaiseLevel,
+                ServiceCommand.SetAccess,
                 ServiceCommand.Tick,
                 OutsideCommand {
     @Override
@@ -37,6 +38,9 @@ public sealed interface ServiceCommand extends Command
         /** See {@link RaiseLevel}. */
         R raiseLevel(RaiseLevel command);
 
+        /** See {@link SetAccess}. */
+        R setAccess(SetAccess command);
+
         /** See {@link Tick}. */
         R tick(Tick command);
 
@@ -49,6 +53,14 @@ public sealed interface ServiceCommand extends Command
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.openSession(this);
+        }
+    }
+
+    /** Replaces the text that says who may do what, which the engine keeps and doesn't read. From level 3 on. Answer: {@link Outcome.Done}. */
+    record SetAccess(String text) implements ServiceCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.setAccess(this);
         }
     }
 

@@ -27,6 +27,7 @@ interface ImageSection {
         static final int REPEATED = 14;
         static final int HEAPS = 15;
         static final int TALLIES = 16;
+        static final int ACCESS = 17;
 
         private Kinds() {}
     }

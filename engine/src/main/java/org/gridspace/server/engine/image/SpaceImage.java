@@ -51,7 +51,8 @@ public final class SpaceImage {
                         new LockSection(state),
                         waits::writeRepeated,
                         new HeapSection(state),
-                        new TallySection(state)));
+                        new TallySection(state),
+                        new AccessSection(state)));
     }
 
     /** Writes the state in the version that is the space's level; the stream is neither flushed nor closed. */

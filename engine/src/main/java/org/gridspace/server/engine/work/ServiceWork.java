@@ -21,6 +21,7 @@ public final class ServiceWork implements ServiceCommand.Visitor<Outcome> {
     private final OutsideWork outside;
     private final Terms terms;
     private final Turn turn;
+    private final SpaceState state;
 
     public ServiceWork(SpaceState state, Terms terms) {
         sessions = state.sessions();
@@ -30,6 +31,7 @@ public final class ServiceWork implements ServiceCommand.Visitor<Outcome> {
         outside = new OutsideWork(state.transactionWork());
         this.terms = terms;
         turn = state.turn();
+        this.state = state;
     }
 
     @Override
@@ -82,6 +84,12 @@ public final class ServiceWork implements ServiceCommand.Visitor<Outcome> {
     @Override
     public Outcome raiseLevel(ServiceCommand.RaiseLevel command) {
         terms.rise(command.level());
+        return new Outcome.Done();
+    }
+
+    @Override
+    public Outcome setAccess(ServiceCommand.SetAccess command) {
+        state.access(command.text());
         return new Outcome.Done();
     }
 

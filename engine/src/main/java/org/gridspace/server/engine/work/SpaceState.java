@@ -30,6 +30,7 @@ public final class SpaceState {
     private final Endings endings;
     private final TransactionWork transactionWork;
     private final Checks checks;
+    private String access = "";
 
     /** An empty space. */
     public SpaceState(FieldHash hash, EngineLimits limits, Polling polling) {
@@ -67,6 +68,16 @@ public final class SpaceState {
     /** The command that is being applied. */
     public Turn turn() {
         return turn;
+    }
+
+    /** The text that says who may do what; empty if the space was given none. */
+    public String access() {
+        return access;
+    }
+
+    /** Replaces that text. */
+    public void access(String text) {
+        access = text;
     }
 
     /** How much there may be. */

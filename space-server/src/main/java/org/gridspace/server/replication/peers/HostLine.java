@@ -3,7 +3,6 @@ package org.gridspace.server.replication.peers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -16,6 +15,9 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +35,21 @@ public final class HostLine {
     private static final MethodDescriptor<Roster.Question, Roster> ROSTER =
             method("roster", Roster.Question.FORMAT, Roster.FORMAT);
 
-    private final @Nullable GrpcTlsConfig tls;
+    private final @Nullable HostTls tls;
 
-    public HostLine(@Nullable GrpcTlsConfig tls) {
+    public HostLine(@Nullable HostTls tls) {
         HostNames.use();
         this.tls = tls;
+    }
+
+    /** For a command that asks once, with this process's keys. */
+    static HostLine ofProcess() {
+        Membership keys = Keys.ofProcess();
+        if (keys != null && !keys.member().serves()) {
+            throw new PolicyDenied(
+                    keys.member() + " may not ask hosts about their replicas: that needs the role host or admin");
+        }
+        return new HostLine(keys == null ? null : new HostTls(keys));
     }
 
     private static <Q, A> MethodDescriptor<Q, A> method(String name, HostFormat<Q> question, HostFormat<A> answer) {
@@ -123,6 +135,7 @@ public final class HostLine {
         var builder = NettyChannelBuilder.forTarget(address);
         return tls == null
                 ? builder.usePlaintext().build()
-                : builder.sslContext(GrpcUtil.buildSslContextForClient(tls)).build();
+                : builder.sslContext(GrpcUtil.buildSslContextForClient(tls.config()))
+                        .build();
     }
 }

@@ -69,7 +69,7 @@ public record Roster(HostPeer leader, List<FollowerView> followers, int level, i
      * @throws IOException if it doesn't answer or doesn't lead
      */
     public static Roster of(UUID space, String address, Duration patience) throws IOException {
-        return new HostLine(null).roster(address, new Question(space, null), patience);
+        return HostLine.ofProcess().roster(address, new Question(space, null), patience);
     }
 
     /**
@@ -78,7 +78,7 @@ public record Roster(HostPeer leader, List<FollowerView> followers, int level, i
      * @throws IOException if it doesn't answer, doesn't lead, or the change fails, whose reason the message says
      */
     public static Roster replace(UUID space, String address, String leaver, HostPeer newcomer) throws IOException {
-        return new HostLine(null).roster(address, new Question(space, new Change(leaver, newcomer)), CHANGE);
+        return HostLine.ofProcess().roster(address, new Question(space, new Change(leaver, newcomer)), CHANGE);
     }
 
     private void write(DataOutputStream out) throws IOException {

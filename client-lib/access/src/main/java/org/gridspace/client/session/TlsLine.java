@@ -1,0 +1,152 @@
+package org.gridspace.client.session;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLException;
+import org.gridspace.keys.Knock;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.NotAdmitted;
+import org.gridspace.keys.Verdict;
+import org.gridspace.wire.FrameBuffer;
+
+/** A line with TLS. A write is as few records as can be, and a read leaves no whole record behind, for which nobody would be woken. */
+final class TlsLine implements Line {
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final int RECORDS = 4;
+
+    private final SocketChannel channel;
+    private final SSLEngine engine;
+    private final ByteBuffer arrived;
+    private final ByteBuffer opened;
+    private final ByteBuffer sealed;
+
+    /** Waits until the channel can be read. */
+    @FunctionalInterface
+    interface Waiting {
+        void await() throws IOException;
+    }
+
+    private TlsLine(SocketChannel channel, SSLEngine engine) {
+        this.channel = channel;
+        this.engine = engine;
+        int record = engine.getSession().getPacketBufferSize();
+        this.arrived = ByteBuffer.allocate(RECORDS * record);
+        this.opened = ByteBuffer.allocate(record);
+        this.sealed = ByteBuffer.allocate(RECORDS * record).flip();
+    }
+
+    /**
+     * Enters a host's port. If the connection doesn't leave the machine it goes on without encryption, once each side has proved who it is.
+     *
+     * @throws NotAdmitted if either side doesn't accept the other
+     */
+    static Line enter(SocketChannel channel, Membership keys, Endpoint place, Waiting waiting) throws IOException {
+        var server = (InetSocketAddress) channel.getRemoteAddress();
+        var line = new TlsLine(channel, keys.engine(server));
+        var frames = new FrameBuffer();
+        try {
+            line.shakeHands(frames, waiting);
+        } catch (IOException e) {
+            throw NotAdmitted.ofHandshake(place, e);
+        }
+        keys.admitServer(place, line.engine.getSession(), true);
+        String way = Knock.way((InetSocketAddress) channel.getLocalAddress(), server);
+        line.say(ByteBuffer.wrap(keys.knock(way).frame()));
+        while (frames.size() < Integer.BYTES || frames.size() - Integer.BYTES < frames.nextLength()) {
+            if (frames.size() > Verdict.MOST_BYTES) {
+                throw new IOException(place + " speaks another protocol");
+            }
+            line.hear(frames, waiting);
+        }
+        Verdict verdict = Verdict.read(place, ByteBuffer.wrap(frames.drain()).position(Integer.BYTES));
+        keys.hear(verdict);
+        return verdict.kind() == Verdict.Kind.PLAIN && !way.isEmpty() ? Line.plain(channel) : line;
+    }
+
+    private void shakeHands(FrameBuffer frames, Waiting waiting) throws IOException {
+        engine.beginHandshake();
+        while (engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) {
+            if (engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+                seal(NOTHING);
+                say(NOTHING);
+            } else if (!open(frames)) {
+                hear(frames, waiting);
+            }
+        }
+    }
+
+    /** So little fits into the socket of a new connection. */
+    private void say(ByteBuffer bytes) throws IOException {
+        if (!write(bytes)) {
+            throw new IOException("the other side doesn't read");
+        }
+    }
+
+    private void hear(FrameBuffer frames, Waiting waiting) throws IOException {
+        waiting.await();
+        if (read(frames) < 0) {
+            throw new EOFException("the space closed the connection");
+        }
+    }
+
+    @Override
+    public int read(FrameBuffer frames) throws IOException {
+        int read = engine.isInboundDone() ? -1 : channel.read(arrived);
+        if (read > 0) {
+            open(frames);
+        }
+        return read;
+    }
+
+    /** Decrypts the whole records that have arrived; answers whether there was one. */
+    private boolean open(FrameBuffer frames) throws SSLException {
+        arrived.flip();
+        while (arrived.hasRemaining() && engine.unwrap(arrived, opened).bytesConsumed() > 0) {
+            frames.append(opened.flip());
+            opened.clear();
+            runTasks();
+        }
+        boolean any = arrived.position() > 0;
+        arrived.compact();
+        return any;
+    }
+
+    @Override
+    public boolean write(ByteBuffer bytes) throws IOException {
+        while (true) {
+            if (sealed.hasRemaining()) {
+                channel.write(sealed);
+            }
+            if (sealed.hasRemaining() || !bytes.hasRemaining()) {
+                return !sealed.hasRemaining();
+            }
+            seal(bytes);
+        }
+    }
+
+    /** Encrypts as much as there is room for. */
+    private void seal(ByteBuffer bytes) throws SSLException {
+        sealed.clear();
+        do {
+            SSLEngineResult result = engine.wrap(bytes, sealed);
+            runTasks();
+            if (result.getStatus() != SSLEngineResult.Status.OK
+                    || bytes.hasRemaining() && result.bytesProduced() == 0) {
+                throw new SSLException("the connection was closed");
+            }
+        } while (bytes.hasRemaining() && sealed.remaining() >= sealed.capacity() / RECORDS);
+        sealed.flip();
+    }
+
+    private void runTasks() {
+        for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
+            task.run();
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package org.gridspace.keys;
+
+import java.io.IOException;
+import java.io.Serializable;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketAddress;
+import javax.net.SocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sockets with this machine's keys, for Jini programs: {@code new LookupLocator("10.0.0.1", 4160, new GridSockets())}. All proxies that such a locator
+ * leads to use them by themselves. On a machine without keys they are plain sockets. Immutable.
+ */
+public final class GridSockets extends SocketFactory implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    /** Whether the other side has to be a tracker or a host. */
+    private final boolean mustServe;
+
+    /** To trackers and hosts. */
+    public GridSockets() {
+        this(true);
+    }
+
+    private GridSockets(boolean mustServe) {
+        this.mustServe = mustServe;
+    }
+
+    /** To any member, for objects that are called back. */
+    public static GridSockets toAnyMember() {
+        return new GridSockets(false);
+    }
+
+    @Override
+    public Socket createSocket() {
+        Membership keys = Keys.ofProcess();
+        return keys == null
+                ? new Socket()
+                : new MemberSocket() {
+                    @Override
+                    public void connect(SocketAddress place, int timeoutMillis) throws IOException {
+                        keys.renewal().soon();
+                        super.connect(place, timeoutMillis);
+                        try {
+                            knock(keys, keys.knock(""), mustServe, HANDSHAKE_MILLIS);
+                        } catch (IOException e) {
+                            close();
+                            throw e;
+                        }
+                    }
+                };
+    }
+
+    @Override
+    public Socket createSocket(String host, int port) throws IOException {
+        return createSocket(InetAddress.getByName(host), port);
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port) throws IOException {
+        return connected(new InetSocketAddress(host, port), null);
+    }
+
+    @Override
+    public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
+        return createSocket(InetAddress.getByName(host), port, local, localPort);
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
+        return connected(new InetSocketAddress(host, port), new InetSocketAddress(local, localPort));
+    }
+
+    private Socket connected(SocketAddress place, @Nullable SocketAddress local) throws IOException {
+        Socket socket = createSocket();
+        try {
+            socket.bind(local);
+            socket.connect(place);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof GridSockets sockets && sockets.mustServe == mustServe;
+    }
+
+    @Override
+    public int hashCode() {
+        return Boolean.hashCode(mustServe);
+    }
+}

@@ -1,0 +1,143 @@
+package org.gridspace.keys;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
+import org.gridspace.vocabulary.HostPort;
+import org.jspecify.annotations.Nullable;
+
+/** A socket that becomes one with TLS once it's connected. From then on its address names the member at the other end, and it breaks when that is revoked. */
+public class MemberSocket extends Socket {
+    /** How long each step of a handshake may take. */
+    public static final int HANDSHAKE_MILLIS = 10_000;
+
+    static final int CONNECT_MILLIS = 3_000;
+
+    private volatile @Nullable SSLSocket tls;
+    private volatile @Nullable Peer peer;
+
+    private record Peer(Member member, Membership keys) {
+        void requireWelcome() throws NotAdmitted {
+            if (keys.isRevoked(member)) {
+                throw Membership.revocationOf(member);
+            }
+        }
+    }
+
+    /** Not connected. */
+    public MemberSocket() {}
+
+    /**
+     * Enters a tracker's or a host's port.
+     *
+     * @throws NotAdmitted if either side doesn't accept the other
+     */
+    public final void enter(Membership keys, int timeoutMillis) throws IOException {
+        knock(keys, keys.knock(""), true, timeoutMillis);
+    }
+
+    final Verdict knock(Membership keys, Knock knock, boolean mustServe, int timeoutMillis) throws IOException {
+        int before = getSoTimeout();
+        SSLSession session = shakeHands(keys.context(), timeoutMillis);
+        Member server = keys.admitServer(place(), session, mustServe);
+        Verdict verdict = ask(knock);
+        keys.hear(verdict);
+        admitted(server, keys);
+        setSoTimeout(before);
+        return verdict;
+    }
+
+    /** As a client. */
+    final SSLSession shakeHands(SSLContext context, int timeoutMillis) throws IOException {
+        setSoTimeout(timeoutMillis);
+        try {
+            return secure((SSLSocket) context.getSocketFactory().createSocket(this, place().host(), getPort(), true));
+        } catch (IOException e) {
+            throw NotAdmitted.ofHandshake(place(), e);
+        }
+    }
+
+    /** As a server, which has read the first byte. */
+    final SSLSession shakeHands(SSLContext context) throws IOException {
+        var first = new ByteArrayInputStream(new byte[] {Keyless.TLS_FIRST_BYTE});
+        return secure((SSLSocket) context.getSocketFactory().createSocket(this, first, true));
+    }
+
+    private SSLSession secure(SSLSocket layered) throws IOException {
+        setTcpNoDelay(true);
+        layered.setSSLParameters(Tls.parameters());
+        layered.startHandshake();
+        tls = layered;
+        return layered.getSession();
+    }
+
+    final Verdict ask(Knock knock) throws IOException {
+        getOutputStream().write(knock.frame());
+        return Verdict.read(place(), frame(Verdict.MOST_BYTES));
+    }
+
+    /** What follows the next length. */
+    final ByteBuffer frame(int mostBytes) throws IOException {
+        var in = new DataInputStream(getInputStream());
+        int length = in.readInt();
+        if (length < 0 || length > mostBytes) {
+            throw new IOException(place() + " speaks another protocol");
+        }
+        var bytes = new byte[length];
+        in.readFully(bytes);
+        return ByteBuffer.wrap(bytes);
+    }
+
+    final void admitted(Member member, Membership keys) {
+        peer = new Peer(member, keys);
+    }
+
+    private HostPort place() {
+        return new HostPort(super.getInetAddress().getHostAddress(), getPort());
+    }
+
+    @Override
+    public final InetAddress getInetAddress() {
+        Peer known = peer;
+        return known == null ? super.getInetAddress() : known.member.at(super.getInetAddress());
+    }
+
+    @Override
+    public final OutputStream getOutputStream() throws IOException {
+        SSLSocket layered = tls;
+        return layered == null ? super.getOutputStream() : layered.getOutputStream();
+    }
+
+    @Override
+    public final InputStream getInputStream() throws IOException {
+        SSLSocket layered = tls;
+        Peer known = peer;
+        InputStream in = layered == null ? super.getInputStream() : layered.getInputStream();
+        return known == null
+                ? in
+                : new FilterInputStream(in) {
+                    @Override
+                    public int read() throws IOException {
+                        int read = super.read();
+                        known.requireWelcome();
+                        return read;
+                    }
+
+                    @Override
+                    public int read(byte[] bytes, int from, int length) throws IOException {
+                        int read = super.read(bytes, from, length);
+                        known.requireWelcome();
+                        return read;
+                    }
+                };
+    }
+}

@@ -1,0 +1,43 @@
+package org.gridspace.console.command;
+
+import java.time.Clock;
+import java.util.Set;
+import org.gridspace.console.outcome.ExitCode;
+import org.gridspace.keys.KeyFolder;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
+import org.gridspace.tracker.authority.Authority;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code gridspace keys init GRID}: makes an authority. */
+@Command(
+        name = "init",
+        mixinStandardHelpOptions = true,
+        header = "Begins a grid with keys.",
+        description =
+                "Makes the grid's authority. This machine is its first member, with all rights, and the place for its tracker.")
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+public final class KeysInitCommand extends GridCommand {
+    @Parameters(paramLabel = "GRID", description = "The grid's name.")
+    private String grid;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            defaultValue = "admin",
+            description = "This machine's name as a member, and that of its owner. Default: ${DEFAULT-VALUE}.")
+    private String name;
+
+    @Override
+    public Integer call() throws Exception {
+        var first = new Member(OwnKeys.name(grid), OwnKeys.name(name), Set.of(Role.ADMIN), OwnKeys.name(name));
+        KeyFolder folder = OwnKeys.empty();
+        Authority.found(folder, first, Clock.systemUTC());
+        out().println("began " + first.grid() + " as " + first + "; keep a copy of " + folder.path()
+                + " in a safe place");
+        out().println("next: gridspace tracker --host ADDRESS, then gridspace keys issue NAME --role ROLE");
+        return ExitCode.DONE.number();
+    }
+}

@@ -1,0 +1,120 @@
+package org.gridspace.console.command;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.gridspace.console.outcome.CommandFailed;
+import org.gridspace.console.outcome.ExitCode;
+import org.gridspace.console.output.Json;
+import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.discovery.WaitLimit;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.NotAdmitted;
+import org.gridspace.keys.Role;
+import org.gridspace.keys.Token;
+import org.gridspace.tracker.authority.Authority;
+import org.gridspace.vocabulary.HostPort;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code gridspace keys issue NAME}: makes a token. */
+@Command(
+        name = "issue",
+        mixinStandardHelpOptions = true,
+        header = "Makes the line by which one more machine joins.",
+        description = "Prints the command for that machine. Its token is good once.")
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+public final class KeysIssueCommand extends GridCommand {
+    @Mixin
+    private OutputOptions output;
+
+    @Parameters(paramLabel = "NAME", description = "The new member's name.")
+    private String name;
+
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            split = ",",
+            defaultValue = "user",
+            description =
+                    "user runs programs, worker runs tasks, host keeps spaces, admin may do everything; several with commas. "
+                            + "Default: ${DEFAULT-VALUE}.")
+    private List<String> roles;
+
+    @Option(
+            names = "--owner",
+            paramLabel = "OWNER",
+            description =
+                    "Whose machine it is: members of one owner trust each other's tasks and results as their own. Default: for "
+                            + "the role user its name, else the owner of this machine.")
+    private @Nullable String owner;
+
+    @Option(
+            names = "--valid",
+            paramLabel = "TIME",
+            description = "How long the token is good, such as 48h. Default: an hour.")
+    private @Nullable String valid;
+
+    @Override
+    public Integer call() throws Exception {
+        Set<Role> its = roles.stream().map(Misuse.checking("--role", Role::of)).collect(Collectors.toSet());
+        Duration life = valid == null
+                ? Authority.TOKEN
+                : Misuse.checking("--valid", WaitLimit::parse).apply(valid);
+        Authority authority = OwnKeys.authority();
+        Member issuer = authority.own().member();
+        String whose = owner != null ? owner : its.contains(Role.USER) ? name : issuer.owner();
+        Member member = Misuse.told(() -> new Member(issuer.grid(), OwnKeys.name(name), its, OwnKeys.name(whose)));
+        String token = issue(authority, member, life).text();
+        Optional<HostPort> tracker = authority.own().folder().tracker();
+        String line = "gridspace join " + tracker.map(KeysIssueCommand::shortly).orElse("HOST") + " " + token;
+        Instant until = authority.own().now().plus(life).truncatedTo(ChronoUnit.SECONDS);
+        if (output.json()) {
+            Json.print(
+                    out(),
+                    Json.object(
+                            "name",
+                            member.name(),
+                            "owner",
+                            member.owner(),
+                            "token",
+                            token,
+                            "until",
+                            until.toString(),
+                            "command",
+                            line));
+            return ExitCode.DONE.number();
+        }
+        err().println("For " + member + ", good once until " + until
+                + (tracker.isEmpty() ? "; HOST is where this machine's tracker will be." : "."));
+        if (owner == null && member.owner().equals(issuer.owner())) {
+            err().println(
+                            "Its results are trusted like this machine's own; if it's somebody else's, issue it again with --owner NAME.");
+        }
+        err().flush();
+        out().println(line);
+        return ExitCode.DONE.number();
+    }
+
+    private static Token issue(Authority authority, Member member, Duration life) throws IOException {
+        try {
+            return authority.issue(member, life);
+        } catch (NotAdmitted e) {
+            throw new CommandFailed(ExitCode.TAKEN, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static String shortly(HostPort tracker) {
+        return tracker.port() == TrackerAddress.DEFAULT_PORT && !tracker.host().contains(":")
+                ? tracker.host()
+                : tracker.toString();
+    }
+}

@@ -1,0 +1,64 @@
+package org.gridspace.console.command;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.gridspace.console.outcome.ExitCode;
+import org.gridspace.console.output.Json;
+import org.gridspace.console.output.Table;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Membership;
+import org.gridspace.tracker.authority.Authority;
+import org.gridspace.tracker.authority.Listing;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code gridspace keys list}: who was let in. */
+@Command(
+        name = "list",
+        mixinStandardHelpOptions = true,
+        header = "Lists the members of the grid.",
+        description =
+                "Says of each its roles and its owner, until when its certificate or its token is good, and when it was last at the tracker.")
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+public final class KeysListCommand extends GridCommand {
+    @Mixin
+    private OutputOptions output;
+
+    private record Line(String name, String roles, String owner, String state, String until, String seen) {}
+
+    @Override
+    public Integer call() throws Exception {
+        Authority authority = OwnKeys.authority();
+        List<Line> lines = new ArrayList<>();
+        for (Listing each : authority.members()) {
+            Member member = each.member();
+            String seen = authority.lastSeen(each).map(Instant::toString).orElse("");
+            lines.add(new Line(
+                    member.name(),
+                    member.rolesText(),
+                    member.owner(),
+                    state(each, authority.own()),
+                    each.until().toString(),
+                    seen));
+        }
+        if (output.json()) {
+            Json.print(out(), Json.object("members", lines));
+        } else {
+            var table = new Table("NAME", "ROLES", "OWNER", "STATE", "GOOD UNTIL", "LAST SEEN");
+            lines.forEach(line -> table.add(line.name, line.roles, line.owner, line.state, line.until, line.seen));
+            table.print(out());
+        }
+        return ExitCode.DONE.number();
+    }
+
+    private static String state(Listing listing, Membership own) {
+        boolean isOver = own.now().isAfter(listing.until());
+        if (own.revoked().names().contains(listing.member().name())) {
+            return "revoked";
+        } else if (listing.hasJoined()) {
+            return isOver ? "expired" : "member";
+        }
+        return isOver ? "lapsed" : "invited";
+    }
+}

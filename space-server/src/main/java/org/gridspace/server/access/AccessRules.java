@@ -1,0 +1,123 @@
+package org.gridspace.server.access;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
+import org.gridspace.wire.WireLimits;
+
+/**
+ * Lines of "who may what where". What no line allows is refused, and their order means nothing. Immutable.
+ *
+ * @param text as it was written, but for its line ends
+ */
+public record AccessRules(String text, List<Rule> rules) {
+    /** Of a space that was given none. */
+    public static final AccessRules USUAL = parse("""
+            # who        may                                               where
+            role admin   everything                                        *
+            role host    replicate                                         *
+            role worker  read write take notify transactions run-jobs      *
+            role user    read write take notify transactions submit-jobs   *
+            """);
+
+    private static final String EVERYTHING = "everything";
+
+    /**
+     * One line.
+     *
+     * @param who a member's name, or {@code role} and a role
+     * @param spaces names; one that ends with {@code *} stands for all that begin so
+     */
+    public record Rule(String who, Set<Right> rights, List<String> spaces) {
+        private boolean isFor(Member member, String space) {
+            boolean isHis =
+                    who.equals(member.name()) || member.roles().stream().anyMatch(role -> who.equals("role " + role));
+            return isHis
+                    && spaces.stream()
+                            .anyMatch(each -> each.endsWith("*")
+                                    ? space.startsWith(each.substring(0, each.length() - 1))
+                                    : each.equals(space));
+        }
+    }
+
+    /** Copies. */
+    public AccessRules {
+        rules = List.copyOf(rules);
+    }
+
+    /**
+     * Reads a text.
+     *
+     * @throws IllegalArgumentException with the first line that is wrong
+     */
+    public static AccessRules parse(String text) {
+        if (text.length() >= WireLimits.ACCESS_CHARS) {
+            throw new IllegalArgumentException("it has " + WireLimits.ACCESS_CHARS + " characters or more");
+        }
+        List<String> lines = text.lines().toList();
+        List<Rule> rules = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String said =
+                    lines.get(i).split("#", 2)[0].replaceAll("[\\h,]", " ").strip();
+            try {
+                if (!said.isEmpty()) {
+                    rules.add(rule(List.of(said.split("\\s+"))));
+                }
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("line " + (i + 1) + ": " + e.getMessage(), e);
+            }
+        }
+        if (rules.isEmpty()) {
+            throw new IllegalArgumentException("no line in it allows anything");
+        }
+        return new AccessRules(String.join("\n", lines) + "\n", rules);
+    }
+
+    private static Rule rule(List<String> words) {
+        String first = words.get(0).toLowerCase(Locale.ROOT);
+        boolean isRole = first.equals("role") && words.size() > 1;
+        String who = isRole ? "role " + Role.of(words.get(1)) : Member.requireName(first);
+        Set<Right> rights = EnumSet.noneOf(Right.class);
+        int at = isRole ? 2 : 1;
+        while (at < words.size() && rights.addAll(rights(words.get(at)))) {
+            at++;
+        }
+        List<String> spaces = words.subList(at, words.size());
+        if (rights.isEmpty()
+                || spaces.size() > 1
+                        && (spaces.contains("*")
+                                || spaces.stream()
+                                        .anyMatch(word -> !rights(word).isEmpty()))) {
+            String word = spaces.isEmpty() ? who : spaces.get(0);
+            throw new IllegalArgumentException(
+                    rights(word).isEmpty()
+                            ? "'" + word + "' is no right: " + Arrays.toString(Right.values()) + " or " + EVERYTHING
+                            : "'" + word + "' is given twice");
+        } else if (spaces.isEmpty()) {
+            throw new IllegalArgumentException("where may " + who + " do that? Name spaces, or * for all");
+        }
+        return new Rule(who, Collections.unmodifiableSet(rights), spaces);
+    }
+
+    /** What a word stands for; nothing if it's no right. */
+    private static Set<Right> rights(String word) {
+        return Arrays.stream(Right.values())
+                .filter(right -> word.equalsIgnoreCase(EVERYTHING) || word.equalsIgnoreCase(right.toString()))
+                .collect(Collectors.toSet());
+    }
+
+    /** What a member may do in the space of that name. Administrators can't shut themselves out. */
+    public Set<Right> of(Member member, String space) {
+        Set<Right> rights =
+                member.roles().contains(Role.ADMIN) ? EnumSet.of(Right.ADMINISTER) : EnumSet.noneOf(Right.class);
+        rules.stream().filter(rule -> rule.isFor(member, space)).forEach(rule -> rights.addAll(rule.rights));
+        return rights;
+    }
+}

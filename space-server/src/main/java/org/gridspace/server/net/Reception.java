@@ -1,0 +1,190 @@
+package org.gridspace.server.net;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.keys.Keyless;
+import org.gridspace.keys.Knock;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.NotAdmitted;
+import org.gridspace.keys.Verdict;
+
+/**
+ * Who comes to a port with keys: the handshake, the {@link Knock} and the {@link Verdict}, before the space hears of the connection. Bounds how many
+ * wait and how many each member has, and ends those of who is revoked. Confined to the event loop that accepts.
+ */
+final class Reception implements AutoCloseable {
+    /** Who is at the other end of a connection that was let in. */
+    static final AttributeKey<Member> MEMBER = AttributeKey.valueOf("gridspace.member");
+
+    private static final Logger LOG = System.getLogger(Reception.class.getName());
+    private static final int MOST_WAITING = 1024;
+
+    private final Membership keys;
+    private final Limits limits;
+    private final Runnable unlisten;
+    /** Handshakes compute for milliseconds, in which the space is to go on. */
+    private final ThreadPoolExecutor computing = new ThreadPoolExecutor(
+            1,
+            1,
+            30,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(MOST_WAITING),
+            new DefaultThreadFactory("gridspace-handshakes", true));
+    /** The oldest first. */
+    private final Set<Channel> waiting = new LinkedHashSet<>();
+    /** By the member's name; connections move on to other threads. */
+    private final Map<String, Set<Channel>> inside = new ConcurrentHashMap<>();
+
+    Reception(Membership keys, Limits limits) {
+        this.keys = keys;
+        this.limits = limits;
+        computing.allowCoreThreadTimeOut(true);
+        this.unlisten = keys.onRevocation(() -> inside.values().forEach(all -> all.forEach(this::closeIfRevoked)));
+    }
+
+    private void closeIfRevoked(Channel channel) {
+        if (keys.isRevoked(channel.attr(MEMBER).get())) {
+            channel.close();
+        }
+    }
+
+    /** Receives a new connection, and runs {@code enter} if a member is let in by it. */
+    void receive(Channel channel, Runnable enter) {
+        if (waiting.size() >= MOST_WAITING) {
+            Channel oldest = waiting.iterator().next();
+            waiting.remove(oldest);
+            oldest.close();
+        }
+        waiting.add(channel);
+        var timeout = channel.eventLoop()
+                .schedule(() -> channel.close(), limits.handshake().toNanos(), TimeUnit.NANOSECONDS);
+        ChannelFutureListener left = closed -> {
+            timeout.cancel(false);
+            waiting.remove(channel);
+        };
+        channel.closeFuture().addListener(left);
+        channel.pipeline().addLast(new FirstByte()).addLast(new Knocking(() -> {
+            channel.closeFuture().removeListener(left);
+            timeout.cancel(false);
+            waiting.remove(channel);
+            enter.run();
+        }));
+    }
+
+    /** Tells TLS from all else, before anything is spent on it. */
+    private final class FirstByte extends ByteToMessageDecoder {
+        private boolean isRefused;
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+            if (!isRefused && in.getByte(in.readerIndex()) == Keyless.TLS_FIRST_BYTE) {
+                context.pipeline().replace(this, "tls", new SslHandler(keys.engine(null), computing));
+                return;
+            }
+            in.skipBytes(in.readableBytes());
+            if (!isRefused) {
+                isRefused = true;
+                context.writeAndFlush(Unpooled.wrappedBuffer(Keyless.answer()))
+                        .addListener(ChannelFutureListener.CLOSE);
+            }
+        }
+    }
+
+    private final class Knocking extends ByteToMessageDecoder {
+        private final Runnable enter;
+        private boolean isAnswered;
+
+        Knocking(Runnable enter) {
+            this.enter = enter;
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws IOException {
+            if (isAnswered) {
+                in.skipBytes(in.readableBytes());
+                return;
+            }
+            int length = in.readableBytes() < Integer.BYTES ? 0 : in.getInt(in.readerIndex());
+            int after = in.readableBytes() - Integer.BYTES - length;
+            if (length >= 0 && length <= Knock.MOST_BYTES && after < 0) {
+                return;
+            }
+            isAnswered = true;
+            Channel channel = context.channel();
+            try {
+                Member member = keys.admit(
+                        context.pipeline().get(SslHandler.class).engine().getSession());
+                if (after != 0) {
+                    throw new NotAdmitted("a client says why it has come, and waits for the answer");
+                }
+                Knock knock =
+                        Knock.read(in.skipBytes(Integer.BYTES).readSlice(length).nioBuffer());
+                count(member, channel);
+                welcome(channel, knock);
+            } catch (NotAdmitted e) {
+                byte[] refusal = Verdict.refused(e).frame();
+                channel.writeAndFlush(Unpooled.wrappedBuffer(refusal)).addListener(ChannelFutureListener.CLOSE);
+            }
+        }
+
+        private void welcome(Channel channel, Knock knock) throws NotAdmitted {
+            if (knock.purpose() != Knock.Purpose.ENTER) {
+                throw new NotAdmitted("this is a space's host, and no tracker");
+            }
+            String way =
+                    Knock.way((InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress());
+            boolean isNear = !way.isEmpty() && way.equals(knock.text());
+            Verdict verdict = keys.welcome(knock, isNear ? Verdict.Kind.PLAIN : Verdict.Kind.WELCOME, "");
+            channel.writeAndFlush(Unpooled.wrappedBuffer(verdict.frame()));
+            if (isNear) {
+                channel.pipeline().remove(SslHandler.class);
+            }
+            channel.pipeline().remove(this);
+            enter.run();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            LOG.log(Level.DEBUG, "a handshake with " + context.channel().remoteAddress() + " has failed: " + cause);
+            context.close();
+        }
+    }
+
+    /** One too many is closed without a verdict: it may try again. */
+    private void count(Member member, Channel channel) throws IOException {
+        Set<Channel> its = inside.computeIfAbsent(member.name(), name -> ConcurrentHashMap.newKeySet());
+        if (its.size() >= limits.connectionsOfAMember()) {
+            throw new IOException(member + " has " + its.size() + " connections already");
+        }
+        channel.attr(MEMBER).set(member);
+        its.add(channel);
+        channel.closeFuture().addListener(closed -> its.remove(channel));
+        closeIfRevoked(channel);
+    }
+
+    @Override
+    public void close() {
+        unlisten.run();
+        computing.shutdownNow();
+    }
+}

@@ -1,0 +1,62 @@
+package org.gridspace.server.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Set;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
+import org.gridspace.wire.Request;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AccessRulesTest {
+    private static final Member ADA = new Member("lab", "ada", Set.of(Role.USER, Role.WORKER), "ada");
+
+    @Test
+    void of_severalLines_addsThemUpWhereTheyHold() {
+        AccessRules rules = AccessRules.parse("""
+                # people
+                Ada\tREAD, write  render scratch-*\r
+                role worker take *   # all of them
+                role host everything *
+                """);
+        assertThat(rules.of(ADA, "render")).containsExactly(Right.READ, Right.WRITE, Right.TAKE);
+        assertThat(rules.of(ADA, "scratch-1")).containsExactly(Right.READ, Right.WRITE, Right.TAKE);
+        assertThat(rules.of(ADA, "renderer")).containsExactly(Right.TAKE);
+        assertThat(rules.of(new Member("lab", "worker", Set.of(Role.USER), "x"), "render"))
+                .isEmpty();
+    }
+
+    @Test
+    void of_anAdministratorWhomNoLineNames_mayStillAdminister() {
+        var admin = new Member("lab", "admin", Set.of(Role.ADMIN), "admin");
+        assertThat(AccessRules.parse("ada read *").of(admin, "render")).containsExactly(Right.ADMINISTER);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "ada raed * | line 1: 'raed' is no right",
+                "ada read wirte * | 'wirte' is no right",
+                "ada read wirte take render | 'wirte' is no right",
+                "ada read | where may ada do that",
+                "role boss read * | 'boss' is no role",
+                "\"# nothing\" | no line in it allows anything"
+            })
+    void parse_aMistake_namesIt(String text, String message) {
+        assertThatThrownBy(() -> AccessRules.parse(text)).hasMessageContaining(message);
+    }
+
+    @Test
+    void bound_oneNameOfTwoMembers_isTwoSessions() {
+        var attach = new Request.AttachSession(1, 2, 3, 0);
+        var eve = new Member("lab", "eve", Set.of(Role.USER), "ada");
+        assertThat(SessionNames.bound(ADA, attach))
+                .isEqualTo(SessionNames.bound(ADA, attach))
+                .isNotEqualTo(SessionNames.bound(eve, attach));
+    }
+}

@@ -1,0 +1,232 @@
+package org.gridspace.server.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import net.jini.core.discovery.LookupLocator;
+import org.gridspace.keys.DoorSocket;
+import org.gridspace.keys.Joining;
+import org.gridspace.keys.KeyDesk;
+import org.gridspace.keys.KeyFolder;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.MemberSocket;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.NotAdmitted;
+import org.gridspace.keys.Pem;
+import org.gridspace.keys.Revoked;
+import org.gridspace.keys.Role;
+import org.gridspace.keys.Token;
+import org.gridspace.keys.Verdict;
+import org.gridspace.vocabulary.HostPort;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who gets through a tracker's port, and how members come to their certificates. */
+class DoorTest {
+    private static final Duration HALF_A_YEAR = Duration.ofDays(183);
+    private static final int CONTENT = 42;
+
+    @TempDir
+    private Path folder;
+
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private KeyedGrid grid;
+    private HostPort tracker;
+
+    @BeforeEach
+    void start() throws IOException {
+        grid = new KeyedGrid(folder.resolve("lab"));
+        tracker = door(grid.admin(), grid.authority());
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable each : open) {
+            each.close();
+        }
+    }
+
+    /** Says one byte to whoever gets in. */
+    private HostPort door(Membership keys, KeyDesk desk) throws IOException {
+        var door = new DoorSocket(keys, desk);
+        open.add(door);
+        door.bind(new InetSocketAddress("127.0.0.1", 0), 1024);
+        new Thread(() -> {
+                    while (!door.isClosed()) {
+                        try (Socket inside = door.accept()) {
+                            inside.getOutputStream().write(CONTENT);
+                        } catch (IOException e) {
+                            continue; // closed, or the client has gone
+                        }
+                    }
+                })
+                .start();
+        return new HostPort("127.0.0.1", door.getLocalPort());
+    }
+
+    private static int enter(Membership keys, HostPort place) throws IOException {
+        try (var socket = new MemberSocket()) {
+            socket.connect(new InetSocketAddress(place.host(), place.port()));
+            socket.enter(keys, 60_000);
+            return socket.getInputStream().read();
+        }
+    }
+
+    private Membership join(String machine, Token token) throws IOException {
+        return Joining.join(tracker, token, grid.folder(machine), grid);
+    }
+
+    private void assertRefused(Membership keys, String words) {
+        assertThatThrownBy(() -> enter(keys, tracker))
+                .isInstanceOf(NotAdmitted.class)
+                .hasMessageContaining(words);
+    }
+
+    @Test
+    void join_withAToken_letsOneMachineIn() throws Exception {
+        Token token = Token.parse(" " + grid.token("attic", Role.WORKER).text() + "\r\n");
+        Membership attic = join("attic", token);
+        assertThat(attic.member()).hasToString("attic (worker)");
+        assertThat(enter(attic, tracker)).isEqualTo(CONTENT);
+        assertThatThrownBy(() -> join("thief", token)).hasMessageContaining("this token is used");
+        assertThat(grid.folder("thief").hasKeys()).isFalse();
+        assertThatThrownBy(() -> grid.token("attic", Role.HOST)).hasMessageContaining("is a member already");
+    }
+
+    @Test
+    void join_whoseAnswerWasLost_isDoneAgain() throws Exception {
+        Token token = grid.token("attic", Role.WORKER);
+        join("attic", token);
+        Files.delete(grid.folder("attic").path().resolve(KeyFolder.CERTIFICATE));
+        assertThat(enter(join("attic", token), tracker)).isEqualTo(CONTENT);
+    }
+
+    @Test
+    void join_thatFails_saysWhy() throws Exception {
+        Token earlier = grid.token("attic", Role.WORKER);
+        Token token = grid.token("attic", Role.WORKER);
+        Token foreign = new KeyedGrid(folder.resolve("other")).token("attic", Role.WORKER);
+        assertThatThrownBy(() -> join("attic", earlier)).hasMessageContaining("isn't known");
+        assertThatThrownBy(() -> join("attic", foreign)).hasMessageContaining("of another grid");
+        assertThatThrownBy(() ->
+                        Joining.join(tracker, token, grid.folder("attic"), Clock.offset(grid, Duration.ofHours(-2))))
+                .hasMessageContaining("clock");
+        grid.pass(Duration.ofHours(2));
+        assertThatThrownBy(() -> join("attic", token))
+                .hasMessageContainingAll("is over", "gridspace keys issue attic --role worker");
+    }
+
+    @Test
+    void join_atAMemberThatPosesAsTheTracker_keepsTheSecret() throws Exception {
+        HostPort poser = door(grid.member("box", Role.HOST), grid.authority());
+        Token token = grid.token("attic", Role.WORKER);
+        assertThatThrownBy(() -> Joining.join(poser, token, grid.folder("attic"), grid))
+                .hasMessageContaining("authority isn't here");
+    }
+
+    @Test
+    void join_ofOneOwnersMachines_givesThemOneSecret() throws Exception {
+        join("laptop", grid.token("ada", Role.USER));
+        join(
+                "attic",
+                grid.authority().issue(new Member("lab", "attic", Set.of(Role.WORKER), "ada"), Duration.ofHours(1)));
+        Path ofAda = grid.folder("laptop").path().resolve(KeyFolder.OWNER);
+        assertThat(grid.folder("attic").path().resolve(KeyFolder.OWNER)).hasSameBinaryContentAs(ofAda);
+        assertThat(Files.mismatch(grid.folder("admin").path().resolve(KeyFolder.OWNER), ofAda))
+                .isNotNegative();
+    }
+
+    @Test
+    void enter_revokedAfterAnEarlierVisit_isRefusedThoughItResumes() throws Exception {
+        Membership ada = grid.member("ada", Role.USER);
+        assertThat(enter(ada, tracker)).isEqualTo(CONTENT);
+        grid.authority().revoke("ada");
+        assertRefused(ada, "ada is revoked");
+        assertThatThrownBy(() -> grid.token("ada", Role.USER)).hasMessageContaining("revoked");
+    }
+
+    @Test
+    void enter_afterHalfAYear_isRenewedUnlessRevoked() throws Exception {
+        Membership ada = grid.member("ada", Role.USER);
+        Membership eve = grid.member("eve", Role.USER);
+        grid.authority().revoke("eve");
+        grid.pass(HALF_A_YEAR);
+        assertRefused(ada, "has expired");
+        ada.renewal().ifDue(tracker);
+        eve.renewal().ifDue(tracker);
+        assertThat(enter(ada, tracker)).isEqualTo(CONTENT);
+        assertThat(enter(Membership.in(ada.folder(), grid), tracker)).isEqualTo(CONTENT);
+        assertThat(eve.certificate().getNotAfter().toInstant()).isBefore(grid.instant());
+        assertRefused(eve, "eve is revoked");
+    }
+
+    @Test
+    void enter_anywhere_bringsTheListOfTheRevoked() throws Exception {
+        Membership box = grid.member("box", Role.HOST);
+        Membership eve = grid.member("eve", Role.USER);
+        HostPort host = door(box, null);
+        grid.authority().revoke("eve");
+        enter(box, tracker);
+        assertThatThrownBy(() -> enter(eve, host)).hasMessageContaining("eve is revoked");
+        assertThat(Membership.in(box.folder(), grid).revoked().names()).containsExactly("eve");
+    }
+
+    @Test
+    void hear_aListThatAnotherHasSigned_changesNothing() throws Exception {
+        Membership box = grid.member("box", Role.HOST);
+        Revoked forged = Revoked.NOBODY.with("admin", Pem.newKey().getPrivate(), grid.instant());
+        box.hear(new Verdict(Verdict.Kind.WELCOME, "", forged.text()));
+        assertThat(box.revoked()).isEqualTo(Revoked.NOBODY);
+    }
+
+    @Test
+    void enter_ofAnotherGrid_isRefusedByBothSides() throws Exception {
+        var other = new KeyedGrid(folder.resolve("other"));
+        assertRefused(other.admin(), "of another grid");
+        assertThatThrownBy(() -> grid.admin().admit(other.admin().certificate()))
+                .hasMessageContaining("of another grid");
+        assertThatThrownBy(() -> grid.admin().admit(grid.admin().authority())).isInstanceOf(NotAdmitted.class);
+    }
+
+    @Test
+    void enter_atAWorkerThatPosesAsAHost_isRefused() throws Exception {
+        HostPort poser = door(grid.member("attic", Role.WORKER), null);
+        assertThatThrownBy(() -> enter(grid.admin(), poser)).hasMessageContaining("neither a tracker nor a host");
+    }
+
+    @Test
+    void jiniProgram_withoutOurSockets_isToldWhatToWrite() {
+        assertThatThrownBy(() -> new LookupLocator(tracker.host(), tracker.port()).getRegistrar())
+                .hasMessageContaining("new LookupLocator(host, port, new org.gridspace.keys.GridSockets())");
+    }
+
+    @Test
+    void enter_behindManyWhoSayNothing_getsIn() throws Exception {
+        for (int i = 0; i < 400; i++) {
+            open.add(new Socket(tracker.host(), tracker.port()));
+        }
+        assertThat(enter(grid.member("ada", Role.USER), tracker)).isEqualTo(CONTENT);
+    }
+
+    @Test
+    void keys_thatOthersMayReadOrThatAreDamaged_areRefusedByName() throws Exception {
+        KeyFolder its = grid.member("ada", Role.USER).folder();
+        its.write(KeyFolder.KEY, "");
+        assertThatThrownBy(() -> Membership.in(its, grid)).hasMessageContaining(KeyFolder.KEY);
+        Files.setPosixFilePermissions(its.path(), PosixFilePermissions.fromString("rwxr-xr-x"));
+        assertThatThrownBy(() -> Membership.in(its, grid)).hasMessageContaining("chmod 700");
+    }
+}

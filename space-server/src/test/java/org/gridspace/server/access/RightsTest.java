@@ -1,0 +1,221 @@
+package org.gridspace.server.access;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.jini.core.transaction.TransactionFactory;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceLocks;
+import org.gridspace.client.SpaceTransactions;
+import org.gridspace.client.piece.PieceOutput;
+import org.gridspace.client.piece.StoredBytes;
+import org.gridspace.client.session.Machine;
+import org.gridspace.client.session.Routes;
+import org.gridspace.job.JobEntry;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.TaskEntry;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.Role;
+import org.gridspace.server.contract.Note;
+import org.gridspace.server.net.Limits;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.server.net.SpaceServerConfig;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A space with keys. Its address isn't its clients', so everything is encrypted. */
+class RightsTest {
+    private static final long LONG = 600_000;
+    private static final Note ANY = new Note();
+
+    @TempDir
+    private Path folder;
+
+    private final UUID id = UUID.randomUUID();
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private KeyedGrid grid;
+    private SpaceServer server;
+    private SpaceClient admin;
+    private Membership ada;
+
+    /** Something that a program does. */
+    private interface Deed {
+        Object on(RemoteSpace space) throws Exception;
+    }
+
+    private void start(String host) throws Exception {
+        grid = new KeyedGrid(folder);
+        server = SpaceServer.start(new SpaceServerConfig("render", host, 0, id, Limits.standard()), grid.admin());
+        ada = grid.member("ada", Role.USER);
+        admin = connect(grid.admin());
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable each : open) {
+            each.close();
+        }
+        server.close();
+        Routes.notSimulated(id);
+    }
+
+    private void become(Membership member) {
+        Routes.simulate(id, new Machine() {
+            @Override
+            public Membership keys() {
+                return member;
+            }
+        });
+    }
+
+    private SpaceClient connect(Membership member) throws IOException {
+        become(member);
+        SpaceClient client = SpaceClient.connect(server.address());
+        open.add(client);
+        return client;
+    }
+
+    private void allowAllBut(Right missing) throws Exception {
+        String rights = Arrays.stream(Right.values())
+                .filter(right -> right != missing)
+                .map(Right::toString)
+                .collect(Collectors.joining(" "));
+        admin.onlooker()
+                .access("role admin everything *\nada " + rights + " render")
+                .get(2, MINUTES);
+    }
+
+    private static Map<String, Deed> deeds() {
+        return Map.ofEntries(
+                Map.entry("read", space -> space.readIfExists(ANY, null, 0)),
+                Map.entry("read contents", space -> space.contents(List.of(ANY), null, LONG, 10)),
+                Map.entry("read census", space -> space.client().census().get()),
+                Map.entry("write", space -> space.write(new Note("a", 1), null, LONG)),
+                Map.entry("write batch", space -> space.write(List.of(new Note("a", 1)), null, List.of(LONG))),
+                Map.entry(
+                        "write lock",
+                        space -> SpaceLocks.of(space)
+                                .acquire("" + UUID.randomUUID(), 0)
+                                .awaitUninterruptibly()),
+                Map.entry("take", space -> space.takeIfExists(ANY, null, 0)),
+                Map.entry("take batch", space -> space.take(List.of(ANY), null, 0, 10)),
+                Map.entry("notify", space -> space.notify(ANY, null, event -> {}, LONG, null)),
+                Map.entry(
+                        "notify read",
+                        space -> space.registerForAvailabilityEvent(List.of(ANY), null, true, event -> {}, LONG, null)),
+                Map.entry("transactions", space -> commit(space)),
+                Map.entry("write submit-jobs", space -> space.write(new JobEntry(), null, LONG)),
+                Map.entry("write run-jobs", space -> space.write(new ResultEntry(), null, LONG)),
+                Map.entry(
+                        "take transactions run-jobs",
+                        space -> space.client()
+                                .takeHeld(new TaskEntry(), 0, LONG)
+                                .future()
+                                .get()),
+                Map.entry(
+                        "administer",
+                        space -> space.client()
+                                .onlooker()
+                                .access("role admin everything *")
+                                .get()));
+    }
+
+    private static Object commit(RemoteSpace space) throws Exception {
+        var created = TransactionFactory.create(new SpaceTransactions(space.address()), LONG);
+        created.transaction.commit();
+        return created;
+    }
+
+    @Test
+    void eachRight_takenAwayAlone_failsExactlyWhatNeedsIt() throws Exception {
+        start("127.0.0.2");
+        become(ada);
+        for (Right missing : Right.values()) {
+            for (Map.Entry<String, Deed> deed : deeds().entrySet()) {
+                allowAllBut(missing);
+                var space = new RemoteSpace(server.address());
+                if (List.of(deed.getKey().split(" ")).contains(missing.toString())) {
+                    assertThatThrownBy(() -> deed.getValue().on(space), "%s without %s", deed.getKey(), missing)
+                            .hasMessageContaining("ada (user) lacks the right '" + missing + "' in the space render");
+                } else {
+                    deed.getValue().on(space);
+                }
+                space.client().close();
+            }
+        }
+    }
+
+    @Test
+    void take_thatWaitsWhenItsRightGoes_isRefusedAndGetsNothing() throws Exception {
+        start("127.0.0.2");
+        SpaceClient client = connect(ada);
+        var waiting = client.take(ANY, LONG).future();
+        client.census().get(2, MINUTES);
+        allowAllBut(Right.TAKE);
+        admin.write(new Note("late", 1), LONG).get(2, MINUTES);
+        assertThatThrownBy(() -> waiting.get(2, MINUTES)).hasMessageContaining("lacks the right 'take'");
+        assertThat(admin.readIfExists(ANY, 0).future().get(2, MINUTES)).isPresent();
+    }
+
+    @Test
+    void member_revokedWhileItWaits_getsNothingMore() throws Exception {
+        start("127.0.0.2");
+        SpaceClient client = connect(ada);
+        var waiting = client.take(ANY, LONG).future();
+        client.census().get(2, MINUTES);
+        grid.authority().revoke("ada");
+        assertThatThrownBy(() -> waiting.get(2, MINUTES)).hasMessageContaining("ada is revoked");
+        assertThatThrownBy(() -> connect(ada).census().get(2, MINUTES)).hasMessageContaining("ada is revoked");
+    }
+
+    @Test
+    void client_withoutKeys_isToldToJoin() throws Exception {
+        start("127.0.0.1");
+        assertThatThrownBy(() -> connect(null).census().get(2, MINUTES))
+                .hasMessageContaining("gridspace join HOST TOKEN");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "127.0.0.2"})
+    void largeThings_bothWays_arriveWholeAndNeedTheirRights(String host) throws Exception {
+        start(host);
+        SpaceClient client = connect(ada);
+        var bytes = new byte[6 << 20];
+        new Random(1).nextBytes(bytes);
+        var task = new TaskEntry();
+        task.task = bytes;
+        Stream.of(client.write(task, LONG), client.write(task, LONG)).forEach(CompletableFuture::join);
+        assertThat(client.take(new TaskEntry(), 0).future().get(2, MINUTES).orElseThrow().task)
+                .isEqualTo(bytes);
+        StoredBytes stored = store(client, bytes);
+        allowAllBut(Right.WRITE);
+        try (InputStream in = client.pieces().read(stored)) {
+            assertThat(in.readAllBytes()).isEqualTo(bytes);
+        }
+        assertThatThrownBy(() -> store(client, new byte[100])).hasMessageContaining("lacks the right 'write'");
+    }
+
+    private static StoredBytes store(SpaceClient client, byte[] bytes) throws IOException {
+        try (PieceOutput out = client.pieces().store()) {
+            out.write(bytes);
+            return out.finish();
+        }
+    }
+}
