@@ -82,7 +82,7 @@ public class DoorSocket extends ServerSocket {
             var socket = new MemberSocket();
             try {
                 implAccept(socket);
-            } catch (IOException e) {
+            } catch (IOException | SecurityException e) {
                 LOG.log(Level.DEBUG, "nobody was accepted", e);
                 LockSupport.parkNanos(PAUSE_NANOS); // as when there are too many open files
                 continue;

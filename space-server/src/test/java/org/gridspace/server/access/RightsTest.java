@@ -9,11 +9,14 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jini.core.transaction.TransactionFactory;
@@ -183,6 +186,27 @@ class RightsTest {
         grid.authority().revoke("ada");
         assertThatThrownBy(() -> waiting.get(2, MINUTES)).hasMessageContaining("ada is revoked");
         assertThatThrownBy(() -> connect(ada).census().get(2, MINUTES)).hasMessageContaining("ada is revoked");
+    }
+
+    @Test
+    void threads_thatReadAndWriteOneConnectionAtOnce_allGetTheirAnswers() throws Exception {
+        start("127.0.0.2");
+        become(ada);
+        var space = new RemoteSpace(server.address());
+        open.add(space.client());
+        Callable<Integer> thread = () -> {
+            int taken = 0;
+            for (int i = 0; i < 1_000; i++) {
+                space.write(new Note("a", i), null, LONG);
+                taken += space.take(ANY, null, LONG) == null ? 0 : 1;
+            }
+            return taken;
+        };
+        var threads = Executors.newFixedThreadPool(8);
+        open.add(threads::shutdownNow);
+        for (var each : threads.invokeAll(Collections.nCopies(8, thread), 4, MINUTES)) {
+            assertThat(each.get()).isEqualTo(1_000);
+        }
     }
 
     @Test

@@ -86,8 +86,10 @@ final class Reading {
                 if (mine != null) {
                     read(mine, left);
                 } else {
-                    flush();
-                    machine.park(this, left);
+                    flush(); // may wait for a lock, which uses up a wake-up
+                    if (!answer.isDone() && holder != me) {
+                        machine.park(this, left);
+                    }
                 }
                 left = nanos == Long.MAX_VALUE ? nanos : nanos - (machine.nanoTime() - start);
                 if (Thread.interrupted()) {

@@ -25,6 +25,7 @@ final class TlsLine implements Line {
     private final ByteBuffer arrived;
     private final ByteBuffer opened;
     private final ByteBuffer sealed;
+    private boolean isOver; // confined to who reads
 
     /** Waits until the channel can be read. */
     @FunctionalInterface
@@ -97,7 +98,7 @@ final class TlsLine implements Line {
 
     @Override
     public int read(FrameBuffer frames) throws IOException {
-        int read = engine.isInboundDone() ? -1 : channel.read(arrived);
+        int read = isOver ? -1 : channel.read(arrived);
         if (read > 0) {
             open(frames);
         }
@@ -107,10 +108,9 @@ final class TlsLine implements Line {
     /** Decrypts the whole records that have arrived; answers whether there was one. */
     private boolean open(FrameBuffer frames) throws SSLException {
         arrived.flip();
-        while (arrived.hasRemaining() && engine.unwrap(arrived, opened).bytesConsumed() > 0) {
+        while (arrived.hasRemaining() && unwrap().bytesConsumed() > 0) {
             frames.append(opened.flip());
             opened.clear();
-            runTasks();
         }
         boolean any = arrived.position() > 0;
         arrived.compact();
@@ -134,8 +134,8 @@ final class TlsLine implements Line {
     private void seal(ByteBuffer bytes) throws SSLException {
         sealed.clear();
         do {
-            SSLEngineResult result = engine.wrap(bytes, sealed);
-            runTasks();
+            SSLEngineResult result = wrap(bytes);
+
             if (result.getStatus() != SSLEngineResult.Status.OK
                     || bytes.hasRemaining() && result.bytesProduced() == 0) {
                 throw new SSLException("the connection was closed");
@@ -144,9 +144,24 @@ final class TlsLine implements Line {
         sealed.flip();
     }
 
-    private void runTasks() {
-        for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
+    /** Reader and writer meet here, and not at the engine's own lock: a thread that waits for that uses up a wake-up that was meant for {@link Reading}. */
+    private synchronized SSLEngineResult wrap(ByteBuffer bytes) throws SSLException {
+        return runTasks(engine.wrap(bytes, sealed));
+    }
+
+    private synchronized SSLEngineResult unwrap() throws SSLException {
+        SSLEngineResult result = runTasks(engine.unwrap(arrived, opened));
+        isOver |= result.getStatus() == SSLEngineResult.Status.CLOSED;
+        return result;
+    }
+
+    private SSLEngineResult runTasks(SSLEngineResult result) {
+        for (Runnable task =
+                        result.getHandshakeStatus() == HandshakeStatus.NEED_TASK ? engine.getDelegatedTask() : null;
+                task != null;
+                task = engine.getDelegatedTask()) {
             task.run();
         }
+        return result;
     }
 }
