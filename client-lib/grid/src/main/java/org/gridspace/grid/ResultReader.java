@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class ResultReader {
     /** Said of classes; not of results that are too large or take too long. */
     private static final String OWN_ONLY =
-            ": such objects come only from this user's own workers, which have a copy of ~/.gridspace/local";
+            ": such objects come only from this user's own workers, which have a copy of ~/.gridspace/local, or keys with the same owner";
 
     private static final int MAX_MESSAGE = 2_000;
 
