@@ -15,6 +15,7 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.server.host.HostDisk;
 import org.gridspace.server.host.KnownHosts;
 import org.gridspace.server.replication.peers.FollowerView;
@@ -93,7 +94,7 @@ public final class GridSpaces implements Spaces {
                             Roster.of(at.get().spaceId(), leader.get().address(), limit.longest()),
                             hosts,
                             disks(members));
-        } catch (IOException e) {
+        } catch (IOException | PolicyDenied e) { // only hosts and administrators may ask hosts
             return List.of();
         }
     }

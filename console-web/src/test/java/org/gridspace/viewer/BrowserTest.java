@@ -277,7 +277,7 @@ class BrowserTest {
         await(".chip", "599");
         new WebDriverWait(browser, Duration.ofSeconds(60))
                 .until(page -> page.findElements(By.cssSelector(".line")).size() == 1);
-        assertThat(browser.getCurrentUrl()).doesNotContain("599");
+        assertThat(browser.getCurrentUrl()).matches(".*Order\\?filter=[0-9a-z]{8,}");
         await(".line", "599").click();
         await("aside", "Written");
         browser.navigate().refresh();

@@ -62,7 +62,10 @@ final class LaterFeed<E extends Entry> {
             match = at.takeHeldBy(query.get(), Long.MAX_VALUE, holdMillis);
             asking = match;
         }
-        match.future().whenComplete((found, failure) -> answered(match, found));
+        match.future().whenComplete((found, failure) -> {
+            feed.unanswered(at, failure);
+            answered(match, found);
+        });
     }
 
     private void answered(PendingMatch<?> match, @Nullable Optional<Held<E>> found) {

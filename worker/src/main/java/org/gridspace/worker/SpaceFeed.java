@@ -32,6 +32,7 @@ final class SpaceFeed {
     private static final int MOST_PENDING = 16;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final String AWAY = "can't be reached";
+    private static final String DENIED = "doesn't let this worker run its tasks";
     private static final String FULL = "lets nobody wait for tasks";
 
     private final TaskLine line;
@@ -214,11 +215,18 @@ final class SpaceFeed {
         }
         if (failure
                 instanceof RequestRefused) { // it's there, and full: what runs goes on, and the heartbeat asks again
-            complain(FULL, at.address(), failure);
+            complain(RequestRefused.denialOf(failure) == null ? FULL : DENIED, at.address(), failure);
         } else if (failure != null) {
             broken(at, failure);
         } else if (found != null && found.isPresent()) {
             taken(new HeldTask(this, found.get(), found.get().entry().asTask(), usual));
+        }
+    }
+
+    /** Says so if a right is what another question for tasks has failed for. */
+    void unanswered(SpaceClient at, @Nullable Throwable failure) {
+        if (failure != null && RequestRefused.denialOf(failure) != null) {
+            complain(DENIED, at.address(), failure);
         }
     }
 

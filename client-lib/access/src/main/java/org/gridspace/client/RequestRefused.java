@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class RequestRefused extends RemoteException {
     private static final long serialVersionUID = 1L;
 
-    private final @Nullable PolicyDenied denial;
+    private final transient @Nullable PolicyDenied denial;
 
     /** Says what was refused and why. */
     public RequestRefused(String message) {

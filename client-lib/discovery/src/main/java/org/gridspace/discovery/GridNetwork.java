@@ -64,6 +64,16 @@ public record GridNetwork(List<TrackerAddress> trackers, List<String> groups, St
         return advertised(host);
     }
 
+    /** Whether only this machine reaches the own address. */
+    public boolean isLoopback() {
+        return resolve(host).isLoopbackAddress();
+    }
+
+    /** Whether all trackers that are named are on the loopback interface. */
+    public boolean areTrackersHere() {
+        return trackers.stream().allMatch(tracker -> resolve(tracker.host()).isLoopbackAddress());
+    }
+
     /** What {@link #advertisedHost()} is for a given host. */
     public static String advertised(String host) {
         InetAddress own = resolve(host);

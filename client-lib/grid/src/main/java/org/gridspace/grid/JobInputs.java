@@ -26,6 +26,7 @@ import org.gridspace.client.piece.Pieces;
 import org.gridspace.client.piece.StoredBytes;
 import org.gridspace.code.BlobStore;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.job.InputEntry;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +117,9 @@ final class JobInputs implements AutoCloseable {
             buffered.flush();
             return out.finish();
         } catch (ProtocolException | NotStored e) {
+            if (e.getCause() != null && e.getCause().getCause() instanceof PolicyDenied denial) {
+                throw denial;
+            }
             throw new RequestDenied(what + ": " + e.getMessage(), e);
         } catch (FileSystemException e) {
             throw new IllegalArgumentException(what + " can't be read: " + e, e);

@@ -287,7 +287,8 @@ public final class Membership {
     /** What a revoked member is told. */
     public static NotAdmitted revocationOf(Member member) {
         return new NotAdmitted(
-                member.name() + " is revoked: it takes a token for another name to join " + member.grid() + " again",
+                member.name() + " is revoked: to join " + member.grid()
+                        + " again, move its folder of keys away and get a token for another name",
                 true);
     }
 

@@ -9,8 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
@@ -38,6 +40,7 @@ public final class SpaceSight implements AutoCloseable {
     private List<Overview.Host> hosts = List.of();
     private List<TransactionLine> transactions = List.of();
     private long silentSince;
+    private @Nullable Exception failure;
 
     /** How far the space's clock is ahead of ours. */
     private volatile long aheadMillis;
@@ -124,7 +127,9 @@ public final class SpaceSight implements AutoCloseable {
             try {
                 seen = look();
                 silentSince = 0;
+                failure = null;
             } catch (Exception e) {
+                failure = e;
                 if (e instanceof InterruptedException) {
                     Thread.currentThread().interrupt();
                 }
@@ -135,12 +140,37 @@ public final class SpaceSight implements AutoCloseable {
         }
     }
 
+    /** Throws what the last look has failed with, if it has: for whoever would take its overview for the truth. */
+    public void requireSeen() throws Exception {
+        synchronized (looking) {
+            if (failure != null) {
+                throw failure;
+            }
+        }
+    }
+
+    /** The want of a right that the last look has failed for; null if there is none. */
+    public @Nullable PolicyDenied denial() {
+        synchronized (looking) {
+            Throwable cause = failure instanceof ExecutionException ? failure.getCause() : failure;
+            return cause == null ? null : RequestRefused.denialOf(cause);
+        }
+    }
+
     private Overview unreachable() {
         long now = System.currentTimeMillis();
         silentSince = silentSince == 0 ? now : silentSince;
         Overview last = overview;
         long awayMillis = Math.max(1, now - silentSince);
-        List<Overview.Alert> alerts = List.of(Alerts.away(name, now - silentSince));
+        PolicyDenied denial = denial();
+        List<Overview.Alert> alerts = List.of(
+                denial == null
+                        ? Alerts.away(name, now - silentSince)
+                        : new Overview.Alert(
+                                Verdict.BAD,
+                                "The space " + name + " can't be looked into.",
+                                denial.getMessage() + ".",
+                                ""));
         return last == null
                 ? new Overview(
                         name,

@@ -62,13 +62,16 @@ public final class AccessCommand extends GridCommand {
         return ExitCode.DONE.number();
     }
 
-    private static String checked(Path file) throws IOException {
+    private String checked(Path file) throws IOException {
         byte[] bytes;
         try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file)) {
             bytes = in.readNBytes(4 * WireLimits.ACCESS_CHARS);
         }
         String text = new String(bytes, charset(bytes)).replace("\ufeff", "");
-        return Misuse.checking(file.toString(), AccessRules::parse).apply(text).text();
+        AccessRules rules = Misuse.checking(file.toString(), AccessRules::parse).apply(text);
+        rules.doubts(space).forEach(doubt -> err().println("gridspace access: " + doubt));
+        err().flush();
+        return rules.text();
     }
 
     /** Its first character is a byte order mark, or plain ASCII. */

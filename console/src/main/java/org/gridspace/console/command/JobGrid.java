@@ -1,11 +1,8 @@
 package org.gridspace.console.command;
 
 import java.io.PrintWriter;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.keys.Keys;
 import org.gridspace.keys.Membership;
@@ -74,17 +71,11 @@ final class JobGrid implements AutoCloseable {
     }
 
     /** With keys, workers come to a host's space only, and only where other machines reach it. */
-    private static boolean mayHaveOwnSpace(GridNetwork network) throws UnknownHostException {
+    private static boolean mayHaveOwnSpace(GridNetwork network) {
         Membership keys = Keys.ofProcess();
-        if (keys == null) {
-            return true;
-        }
-        boolean isReached = !InetAddress.getByName(network.host()).isLoopbackAddress();
-        boolean isAllHere = true;
-        for (TrackerAddress tracker : network.trackers()) {
-            isAllHere &= InetAddress.getByName(tracker.host()).isLoopbackAddress();
-        }
-        return isAllHere || isReached && keys.member().roles().contains(Role.ADMIN);
+        return keys == null
+                || network.areTrackersHere()
+                || !network.isLoopback() && keys.member().roles().contains(Role.ADMIN);
     }
 
     private static String onlySpace(GridLookup lookup) throws InterruptedException {

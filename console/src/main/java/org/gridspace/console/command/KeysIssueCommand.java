@@ -73,7 +73,12 @@ public final class KeysIssueCommand extends GridCommand {
         Member issuer = authority.own().member();
         String whose = owner != null ? owner : its.contains(Role.USER) ? name : issuer.owner();
         Member member = Misuse.told(() -> new Member(issuer.grid(), OwnKeys.name(name), its, OwnKeys.name(whose)));
+        boolean isInvited = authority.members().stream()
+                .anyMatch(each -> each.member().name().equals(member.name()));
         String token = issue(authority, member, life).text();
+        if (isInvited) {
+            err().println("The earlier token for " + member.name() + " is over.");
+        }
         Optional<HostPort> tracker = authority.own().folder().tracker();
         String line = "gridspace join " + tracker.map(KeysIssueCommand::shortly).orElse("HOST") + " " + token;
         Instant until = authority.own().now().plus(life).truncatedTo(ChronoUnit.SECONDS);

@@ -11,6 +11,10 @@ import org.apache.logging.log4j.Logger;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GridSearch;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.MemberSocket;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.NotAdmitted;
 
 /**
  * Waits for a service's first registration, but not for trackers that aren't up: the service goes on trying those by
@@ -60,6 +64,29 @@ final class Registration {
                         space,
                         keepers.size() + 1,
                         String.join(", ", keepers));
+            }
+        }
+    }
+
+    /**
+     * Before a service starts.
+     *
+     * @throws NotAdmitted if a tracker says that this member is revoked
+     */
+    static void requireNotRevoked(GridNetwork network) throws NotAdmitted {
+        Membership keys = Keys.ofProcess();
+        if (keys == null) {
+            return;
+        }
+        for (TrackerAddress tracker : network.trackers()) {
+            try (var socket = new MemberSocket()) {
+                socket.connect(new InetSocketAddress(tracker.host(), tracker.port()), PROBE_MILLIS);
+                socket.enter(keys, PROBE_MILLIS);
+            } catch (IOException e) {
+                if (e instanceof NotAdmitted refusal && refusal.isForGood()) {
+                    throw refusal;
+                }
+                LOG.debug("the tracker at {} doesn't let this member in yet", tracker, e);
             }
         }
     }

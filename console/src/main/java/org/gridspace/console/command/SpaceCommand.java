@@ -10,6 +10,7 @@ import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.ProcessGuard;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.LocalHttp;
+import org.gridspace.keys.Keys;
 import org.gridspace.server.backup.BackupInfo;
 import org.gridspace.server.backup.Beginning;
 import org.gridspace.server.host.Keeping;
@@ -131,6 +132,11 @@ public final class SpaceCommand extends GridCommand {
         Keeping keeping = keeping();
         GridNetwork grid = network.network();
         network.warnIfInsecure(err());
+        Registration.requireNotRevoked(grid);
+        if (Keys.ofProcess() != null && grid.isLoopback() && !grid.areTrackersHere()) {
+            err().println("gridspace: without --host ADDRESS other machines can't reach this space");
+            err().flush();
+        }
         SpaceHost host = start(
                 Misuse.told(() -> new SpaceHostConfig(
                         name,

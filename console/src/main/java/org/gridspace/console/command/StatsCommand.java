@@ -9,6 +9,7 @@ import org.gridspace.console.outcome.CommandFailed;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.viewer.GridSpaces;
 import org.gridspace.viewer.sight.Overview;
 import org.gridspace.viewer.sight.SpaceSight;
@@ -60,6 +61,10 @@ public final class StatsCommand extends GridCommand {
                                 () -> sights.forEach(SpaceSight::refresh),
                                 CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS))
                         .get();
+                PolicyDenied denial = sights.get(0).denial();
+                if (denial != null && sights.size() == 1) {
+                    throw denial;
+                }
                 print(sights.stream().map(SpaceSight::overview).toList());
             } finally {
                 sights.forEach(SpaceSight::close);

@@ -60,7 +60,11 @@ public final class WhyCommand extends GridCommand {
             sight.space();
             sight.refresh();
             if (className == null) {
-                printWaits(sight.allWaits());
+                var waits = sight.allWaits();
+                if (waits.isEmpty()) {
+                    sight.requireSeen();
+                }
+                printWaits(waits);
             } else {
                 var entries = new Entries(sight);
                 List<Entries.Typed> typed =

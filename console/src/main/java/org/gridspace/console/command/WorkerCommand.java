@@ -90,6 +90,7 @@ public final class WorkerCommand extends GridCommand {
             throw new CommandFailed(ExitCode.POLICY, "no policy file " + file);
         }
         network.warnIfInsecure(err());
+        Registration.requireNotRevoked(grid);
         WorkerNode worker = WorkerNode.start(config);
         ClosedAtExit.of(worker);
         Registration.await(grid, worker::awaitRegistered);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Clock;
@@ -152,6 +153,7 @@ class OpenNetworkTest {
         assertThat(run("admin", "access render rights")).containsExactly("ada read write take notify transactions *");
         assertDenied("ada", "run primes", "lacks the right 'submit-jobs'");
         assertDenied("ada", "backup render copy", "lacks the right 'administer'");
+        assertDenied("attic", "why render", "lacks the right 'read'");
         assertDenied("nobody", "peers --tracker 10.0.0.1 --insecure-network", "gridspace join HOST TOKEN");
     }
 
@@ -171,16 +173,22 @@ class OpenNetworkTest {
                 .awaitReady();
         start("box", "space render --host 10.0.0.2 --data box-data --durability async --replicas 3")
                 .awaitReady();
-        await().pollInterval(Duration.ofSeconds(1)).until(() -> replicas().matches("(?s)(.*follows){2}.*"));
+        await().atMost(Launched.LONGEST)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> replicas().matches("(?s)(.*follows){2}.*"));
+
+        join("ada", Role.USER);
+        assertThat(run("ada", "stats render")).noneMatch(line -> line.contains("doesn't answer"));
 
         authority().revoke("attic");
         start("spare", "space c --host 10.0.0.3 --data spare-data --durability async")
                 .awaitReady();
-        await().pollInterval(Duration.ofSeconds(1))
+        await().atMost(Launched.LONGEST)
+                .pollInterval(Duration.ofSeconds(1))
                 .until(() -> replicas().matches("(?s)(?!.*\na ).*\nc [^\n]*follows.*"));
 
         run("admin", "write render Secret text=string:after-the-revocation");
-        await().until(() -> holds("spare-data", "after-the-revocation"));
+        await().ignoreException(NoSuchFileException.class).until(() -> holds("spare-data", "after-the-revocation"));
         assertThat(holds("attic-data", "after-the-revocation")).isFalse();
     }
 

@@ -39,11 +39,14 @@ public record AccessRules(String text, List<Rule> rules) {
         private boolean isFor(Member member, String space) {
             boolean isHis =
                     who.equals(member.name()) || member.roles().stream().anyMatch(role -> who.equals("role " + role));
-            return isHis
-                    && spaces.stream()
-                            .anyMatch(each -> each.endsWith("*")
-                                    ? space.startsWith(each.substring(0, each.length() - 1))
-                                    : each.equals(space));
+            return isHis && holdsIn(space);
+        }
+
+        private boolean holdsIn(String space) {
+            return spaces.stream()
+                    .anyMatch(each -> each.endsWith("*")
+                            ? space.startsWith(each.substring(0, each.length() - 1))
+                            : each.equals(space));
         }
     }
 
@@ -111,6 +114,20 @@ public record AccessRules(String text, List<Rule> rules) {
         return Arrays.stream(Right.values())
                 .filter(right -> word.equalsIgnoreCase(EVERYTHING) || word.equalsIgnoreCase(right.toString()))
                 .collect(Collectors.toSet());
+    }
+
+    /** What is likely a mistake in the text for the space of that name. */
+    public List<String> doubts(String space) {
+        List<String> doubts = new ArrayList<>();
+        for (Rule rule : rules) {
+            if (Set.of("host", "worker", "user").contains(rule.who)) {
+                doubts.add("'" + rule.who + "' is a member's name here; all of that role are 'role " + rule.who + "'");
+            }
+        }
+        if (rules.stream().noneMatch(rule -> rule.holdsIn(space))) {
+            doubts.add("no line holds in " + space + ", so nobody may do anything there");
+        }
+        return doubts;
     }
 
     /** What a member may do in the space of that name. Administrators can't shut themselves out. */

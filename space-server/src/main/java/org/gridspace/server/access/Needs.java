@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import org.gridspace.entry.EntryType;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.vocabulary.EventKind;
@@ -102,10 +103,10 @@ public final class Needs {
         }
         if (asked instanceof Request.Match match && match.holdMillis() != 0) {
             needed.add(Right.TRANSACTIONS);
-            needed.addAll(
-                    isA(types.apply(match.template().typeId() & ~EntryType.ANY_VERSION), TaskEntry.class)
-                            ? Set.of(Right.RUN_JOBS)
-                            : NONE);
+            if (isTask(types.apply(match.template().typeId() & ~EntryType.ANY_VERSION))) {
+                needed.addAll(
+                        Set.of(Right.RUN_JOBS, Right.READ, Right.WRITE)); // or it would only keep the task from others
+            }
         }
         for (NewEntry entry : written(asked)) {
             needed.add(Right.WRITE);
@@ -154,10 +155,14 @@ public final class Needs {
     private static Set<Right> toWrite(@Nullable EntryType type, Set<Right> rights) {
         if (type == null) {
             return Set.of(Right.SUBMIT_JOBS, Right.RUN_JOBS);
-        } else if (isA(type, JobEntry.class) || isA(type, TaskEntry.class) && !rights.contains(Right.RUN_JOBS)) {
+        } else if (isA(type, JobEntry.class) || isTask(type) && !rights.contains(Right.RUN_JOBS)) {
             return Set.of(Right.SUBMIT_JOBS);
         }
         return isA(type, ResultEntry.class) ? Set.of(Right.RUN_JOBS) : NONE;
+    }
+
+    private static boolean isTask(@Nullable EntryType type) {
+        return isA(type, TaskEntry.class) || isA(type, LaterTaskEntry.class);
     }
 
     private static boolean isA(@Nullable EntryType type, Class<?> kind) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
-import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -99,9 +98,7 @@ public final class SpaceHost implements AutoCloseable {
      */
     public static SpaceHost start(SpaceHostConfig config, @Nullable Beginning beginning) throws IOException, NameTaken {
         Membership keys = Keys.ofProcess();
-        if (keys != null
-                && !keys.member().serves()
-                && !InetAddress.getByName(config.network().host()).isLoopbackAddress()) {
+        if (keys != null && !keys.member().serves() && !config.network().isLoopback()) {
             throw new PolicyDenied(keys.member() + " may not be a host for others: that needs the role host");
         }
         Deque<Closing> closings = new ArrayDeque<>();

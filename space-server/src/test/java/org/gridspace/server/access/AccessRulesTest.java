@@ -52,6 +52,15 @@ class AccessRulesTest {
     }
 
     @Test
+    void doubts_ofLikelyMistakes_nameThem() {
+        assertThat(AccessRules.USUAL.doubts("render")).isEmpty();
+        assertThat(AccessRules.parse("user read rendr").doubts("render"))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("'role user'"),
+                        second -> assertThat(second).contains("no line holds in render"));
+    }
+
+    @Test
     void bound_oneNameOfTwoMembers_isTwoSessions() {
         var attach = new Request.AttachSession(1, 2, 3, 0);
         var eve = new Member("lab", "eve", Set.of(Role.USER), "ada");

@@ -29,6 +29,7 @@ import org.gridspace.client.piece.StoredBytes;
 import org.gridspace.client.session.Machine;
 import org.gridspace.client.session.Routes;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.keys.Membership;
@@ -127,9 +128,9 @@ class RightsTest {
                 Map.entry("write submit-jobs", space -> space.write(new JobEntry(), null, LONG)),
                 Map.entry("write run-jobs", space -> space.write(new ResultEntry(), null, LONG)),
                 Map.entry(
-                        "take transactions run-jobs",
+                        "read write take transactions run-jobs",
                         space -> space.client()
-                                .takeHeld(new TaskEntry(), 0, LONG)
+                                .takeHeld(new LaterTaskEntry(), 0, LONG)
                                 .future()
                                 .get()),
                 Map.entry(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.PieceRequest;
@@ -84,7 +85,11 @@ public final class PieceLine implements AutoCloseable {
                 known = await(this);
             }
             if (known instanceof Reply.Refused refused) {
-                throw new Refused(place + ": " + refused.detail(), refused.reason() == Refusal.UNREACHABLE);
+                var refusal = new Refused(place + ": " + refused.detail(), refused.reason() == Refusal.UNREACHABLE);
+                if (refused.reason() == Refusal.DENIED) {
+                    refusal.initCause(new PolicyDenied(refused.detail()));
+                }
+                throw refusal;
             }
             return known;
         }

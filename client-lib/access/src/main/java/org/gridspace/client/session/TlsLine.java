@@ -135,7 +135,6 @@ final class TlsLine implements Line {
         sealed.clear();
         do {
             SSLEngineResult result = wrap(bytes);
-
             if (result.getStatus() != SSLEngineResult.Status.OK
                     || bytes.hasRemaining() && result.bytesProduced() == 0) {
                 throw new SSLException("the connection was closed");
@@ -156,11 +155,10 @@ final class TlsLine implements Line {
     }
 
     private SSLEngineResult runTasks(SSLEngineResult result) {
-        for (Runnable task =
-                        result.getHandshakeStatus() == HandshakeStatus.NEED_TASK ? engine.getDelegatedTask() : null;
-                task != null;
-                task = engine.getDelegatedTask()) {
-            task.run();
+        if (result.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
+            for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
+                task.run();
+            }
         }
         return result;
     }
