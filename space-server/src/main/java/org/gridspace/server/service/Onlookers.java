@@ -24,6 +24,9 @@ final class Onlookers implements Notes {
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long MOST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long NANOS_UP = TimeUnit.MILLISECONDS.toNanos(1) - 1;
+    /** After so long it looks whether the space is still busy: one that isn't owes nobody a pause. */
+    private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private static final int MOST_QUESTIONS = 1024;
 
     private final Alarm alarm;
@@ -121,7 +124,7 @@ final class Onlookers implements Notes {
         appliedBefore = applied;
         isComing = !line.isEmpty() || !thorough.isEmpty();
         if (isComing) {
-            alarm.in(TimeUnit.NANOSECONDS.toMillis(pause + NANOS_UP), this::lookOn);
+            alarm.in(TimeUnit.NANOSECONDS.toMillis(Math.min(pause, LONGEST_PAUSE_NANOS) + NANOS_UP), this::lookOn);
         }
     }
 
