@@ -6,13 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.discovery.GridDiscovery;
+import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.HostProxy;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.PolicyDenied;
@@ -25,6 +28,7 @@ import org.gridspace.viewer.sight.GridWorker;
 import org.gridspace.viewer.sight.Overview;
 import org.gridspace.viewer.sight.Spaces;
 import org.gridspace.vocabulary.HostPort;
+import org.jspecify.annotations.Nullable;
 
 /** The spaces that a grid's trackers know. Thread-safe. */
 public final class GridSpaces implements Spaces {
@@ -34,6 +38,7 @@ public final class GridSpaces implements Spaces {
     private final GridDiscovery discovery;
     private final WaitLimit limit;
     private final boolean isInsecure;
+    private volatile @Nullable GridMember announced;
 
     /** Looks for trackers from here on. */
     public GridSpaces(GridNetwork network) {
@@ -143,7 +148,18 @@ public final class GridSpaces implements Spaces {
     }
 
     @Override
+    public void announce(String member, String address) {
+        UUID id = UUID.randomUUID();
+        announced = discovery.join(
+                new MemberInfo(MemberInfo.CONSOLE, member, id, address, Map.of()), new HostProxy(id, address));
+    }
+
+    @Override
     public void close() {
+        GridMember known = announced;
+        if (known != null) {
+            known.close();
+        }
         discovery.close();
     }
 }

@@ -49,6 +49,11 @@ public final class OneSpace implements Spaces {
     }
 
     @Override
+    public void announce(String member, String address) {
+        grid.announce(member, address);
+    }
+
+    @Override
     public void close() {
         grid.close();
     }

@@ -2,6 +2,7 @@ package org.gridspace.client;
 
 import java.rmi.RemoteException;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.failure.TaskFailed;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +26,17 @@ public final class RequestRefused extends RemoteException {
         this.denial = denial;
     }
 
-    /** The want of a right that is behind a failure; null if it has another cause. */
+    /** The want of a right that is behind a failure, unless it's a task's; null if there is none. */
     public static @Nullable PolicyDenied denialOf(Throwable failure) {
-        return failure instanceof RequestRefused refused ? refused.denial : null;
+        for (Throwable e = failure; e != null; e = e.getCause()) {
+            if (e instanceof RequestRefused refused && refused.denial != null) {
+                return refused.denial;
+            } else if (e instanceof PolicyDenied denied) {
+                return denied;
+            } else if (e instanceof TaskFailed) {
+                return null;
+            }
+        }
+        return null;
     }
 }

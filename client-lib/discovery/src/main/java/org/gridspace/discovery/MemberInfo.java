@@ -7,7 +7,7 @@ import java.util.UUID;
 /**
  * What a member says about itself when it joins. Immutable.
  *
- * @param kind {@value #SPACE}, {@value #HOST}, {@value #WORKER}, {@value #TRACKER} or a later one
+ * @param kind {@value #SPACE}, {@value #HOST}, {@value #WORKER}, {@value #TRACKER}, {@value #CONSOLE} or a later one
  * @param name what people call it; a space's name
  * @param id its identity for life, which is also its Jini service ID
  * @param address {@code host:port} where it listens, or {@code host:pid} for one that doesn't
@@ -22,6 +22,9 @@ public record MemberInfo(String kind, String name, UUID id, String address, Map<
 
     /** A worker. */
     public static final String WORKER = "worker";
+
+    /** A console at which members log in. */
+    public static final String CONSOLE = "console";
 
     /** A tracker. */
     public static final String TRACKER = "tracker";

@@ -18,6 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.FolderStream;
 import org.gridspace.client.piece.NotStored;
@@ -117,7 +118,8 @@ final class JobInputs implements AutoCloseable {
             buffered.flush();
             return out.finish();
         } catch (ProtocolException | NotStored e) {
-            if (e.getCause() != null && e.getCause().getCause() instanceof PolicyDenied denial) {
+            PolicyDenied denial = RequestRefused.denialOf(e);
+            if (denial != null) {
                 throw denial;
             }
             throw new RequestDenied(what + ": " + e.getMessage(), e);

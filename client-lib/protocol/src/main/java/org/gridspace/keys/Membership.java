@@ -64,11 +64,14 @@ public final class Membership {
         return folder.read(KeyFolder.CERTIFICATE, text -> {
             X509Certificate certificate = own(text);
             // Who comes is judged after the handshake, so that he can be told why he's refused.
-            SSLContext context = Tls.context(keyManager(), (chain, engine, isServer) -> {
-                if (isServer) {
-                    signed(chain[0]);
-                }
-            });
+            SSLContext context = Tls.context(
+                    keyManager(),
+                    (chain, engine, isServer) -> {
+                        if (isServer) {
+                            signed(chain[0]);
+                        }
+                    },
+                    authority);
             return new Shown(certificate, Member.of(certificate), context, stamp);
         });
     }

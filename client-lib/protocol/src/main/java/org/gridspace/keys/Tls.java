@@ -36,11 +36,13 @@ public final class Tls {
         void check(X509Certificate[] chain, @Nullable SSLEngine engine, boolean isServer) throws NotAdmitted;
     }
 
-    static SSLContext context(@Nullable KeyManager keys, Check check) throws GeneralSecurityException {
+    /** @param issuers of whose certificates a server asks for one: a browser doesn't trouble its user about others */
+    static SSLContext context(@Nullable KeyManager keys, Check check, X509Certificate... issuers)
+            throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance(PROTOCOL);
         context.init(
                 keys == null ? new KeyManager[0] : new KeyManager[] {keys},
-                new TrustManager[] {new Trust(check)},
+                new TrustManager[] {new Trust(check, issuers)},
                 null);
         return context;
     }
@@ -57,9 +59,11 @@ public final class Tls {
     /** Leaves it all to a {@link Check}, which isn't asked when a session is resumed. */
     public static class Trust extends X509ExtendedTrustManager {
         private final Check check;
+        private final X509Certificate[] issuers;
 
-        /** With that check. */
-        public Trust(Check check) {
+        /** With that check, and the authorities that it names to clients. */
+        public Trust(Check check, X509Certificate... issuers) {
+            this.issuers = issuers.clone();
             this.check = check;
         }
 
@@ -109,7 +113,7 @@ public final class Tls {
 
         @Override
         public final X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
+            return issuers.clone();
         }
     }
 

@@ -14,11 +14,14 @@ import java.util.function.Function;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
+import org.gridspace.server.access.Right;
 import org.gridspace.viewer.sight.Changes;
 import org.gridspace.viewer.sight.Entries;
 import org.gridspace.viewer.sight.Overview;
+import org.gridspace.viewer.sight.Permission;
 import org.gridspace.viewer.sight.SpaceSight;
 import org.gridspace.viewer.sight.WholeField;
+import org.jspecify.annotations.Nullable;
 
 /** What can be asked under {@code /api}; {@code openapi.json} describes it. Called on threads that may block. */
 final class Api {
@@ -33,7 +36,7 @@ final class Api {
     }
 
     /** What a GET yields; files are as they are, anything else becomes JSON. */
-    CompletableFuture<?> get(List<String> path) throws IOException {
+    CompletableFuture<?> get(List<String> path, @Nullable Login who) throws IOException {
         if (path.equals(List.of("spaces"))) {
             return done(Map.of("spaces", sights.names(), "commandOptions", sights.commandOptions()));
         } else if (path.size() == 2 && path.get(0).equals("filters")) {
@@ -41,6 +44,7 @@ final class Api {
         } else if (path.size() < 2 || !path.get(0).equals("spaces")) {
             throw notFound();
         }
+        requireLooking(path.get(1), who);
         SpaceSight sight = sights.of(path.get(1));
         String what = path.size() == 2 ? "" : path.get(2);
         if (path.size() <= 3) {
@@ -69,12 +73,13 @@ final class Api {
     }
 
     /** What a POST yields that only asks: what is looked for stands in its body, not in an address. */
-    CompletableFuture<?> ask(List<String> path, JsonNode body) throws IOException {
+    CompletableFuture<?> ask(List<String> path, JsonNode body, @Nullable Login who) throws IOException {
         if (path.equals(List.of("filters"))) {
             return done(Map.of("filter", filters.keep(body)));
         } else if (path.size() != 3 || !path.get(0).equals("spaces")) {
             throw notFound();
         }
+        requireLooking(path.get(1), who);
         SpaceSight sight = reached(path.get(1));
         var entries = new Entries(sight);
         CompletableFuture<Filter> filter = entries.filter(
@@ -100,8 +105,10 @@ final class Api {
     }
 
     /** What a POST does that changes something. */
-    CompletableFuture<?> change(List<String> path, JsonNode body) {
-        var changes = new Changes(reached(path.get(1)));
+    CompletableFuture<?> change(List<String> path, JsonNode body, Login who) throws IOException {
+        Permission permission = who.in(sights.rights(path.get(1)));
+        permission.require(Right.READ);
+        var changes = new Changes(reached(path.get(1)), permission);
         long lease = body.path("leaseMillis").asLong(-1);
         long leaseMillis = lease < 0 ? Long.MAX_VALUE : lease;
         if (path.size() == 3) {
@@ -122,6 +129,13 @@ final class Api {
             case "transactions/abort" -> Changes.made(() -> changes.abort(number));
             default -> throw notFound();
         };
+    }
+
+    /** What the console's own member may see the space decides. */
+    private void requireLooking(String space, @Nullable Login who) throws IOException {
+        if (who != null && who.isGuest()) {
+            who.in(sights.rights(space)).require(Right.READ);
+        }
     }
 
     /** A space that has answered when it was looked at last: what would be asked of another would only wait. */

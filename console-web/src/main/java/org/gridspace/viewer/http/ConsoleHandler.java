@@ -99,12 +99,11 @@ final class ConsoleHandler extends SimpleChannelInboundHandler<Object> {
         if (!request.decoderResult().isSuccess()) {
             throw unreadable(request.decoderResult().cause());
         }
-        gate.check(request);
+        gate.check(request, exchange.tls() != null);
         var address = new QueryStringDecoder(request.uri());
         String path = path(address);
         if (path.equals(LIVE)) {
-            gate.checkLooking(request);
-            watch(exchange, address);
+            watch(exchange, address, gate.looking(request));
         } else if (path.startsWith(API)) {
             ask(exchange, request, path);
         } else if (request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD)) {
@@ -146,23 +145,25 @@ final class ConsoleHandler extends SimpleChannelInboundHandler<Object> {
     private void ask(Exchange exchange, FullHttpRequest request, String path) {
         List<String> parts = parts(request.uri());
         if (path.equals("/api/me")) {
-            exchange.answer(Map.of("unlocked", gate.isUnlocked(request)));
+            exchange.answer(Map.of("unlocked", gate.login(request) != null));
         } else if (path.equals("/api/openapi.json")) {
             exchange.answer(page("/openapi.json"));
         } else if (request.method().equals(HttpMethod.POST)) {
             JsonNode body = Api.parse(ByteBufUtil.getBytes(request.content()));
             if (path.equals("/api/unlock")) {
-                unlock(exchange, body);
+                exchange.unlock(gate.unlock(body.path("key").asText()));
+            } else if (path.equals(ConsoleLink.ROUTE)) {
+                exchange.answer(Map.of("link", gate.link(exchange.tls())));
             } else if (Api.changes(parts)) {
-                gate.checkUnlocked(request);
-                later(exchange, () -> api.change(parts, body));
+                Login who = gate.changing(request);
+                later(exchange, () -> api.change(parts, body, who));
             } else {
-                gate.checkLooking(request);
-                later(exchange, () -> api.ask(parts, body));
+                Login who = gate.looking(request);
+                later(exchange, () -> api.ask(parts, body, who));
             }
         } else if (request.method().equals(HttpMethod.GET)) {
-            gate.checkLooking(request);
-            later(exchange, () -> api.get(parts));
+            Login who = gate.looking(request);
+            later(exchange, () -> api.get(parts, who));
         } else {
             throw new Refused(HttpResponseStatus.METHOD_NOT_ALLOWED, "GET or POST");
         }
@@ -174,14 +175,6 @@ final class ConsoleHandler extends SimpleChannelInboundHandler<Object> {
         return Arrays.stream(path.split("/"))
                 .map(part -> QueryStringDecoder.decodeComponent(part.replace("+", "%2B")))
                 .toList();
-    }
-
-    private void unlock(Exchange exchange, JsonNode body) {
-        String cookie = gate.unlock(body.path("key").asText());
-        if (cookie == null) {
-            throw new Refused(HttpResponseStatus.FORBIDDEN, "That key is of another console, or of an earlier start.");
-        }
-        exchange.unlock(cookie);
     }
 
     /** A request of the API, which may block before it's on its way. */
@@ -214,7 +207,7 @@ final class ConsoleHandler extends SimpleChannelInboundHandler<Object> {
         }
     }
 
-    private void watch(Exchange exchange, QueryStringDecoder address) {
+    private void watch(Exchange exchange, QueryStringDecoder address, @Nullable Login who) {
         FullHttpRequest request = exchange.request();
         ChannelHandlerContext context = exchange.context();
         if (!request.headers().containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true)) {
@@ -236,14 +229,14 @@ final class ConsoleHandler extends SimpleChannelInboundHandler<Object> {
         handshaker.handshake(context.channel(), request).addListener(shaken -> {
             if (shaken.isSuccess()) {
                 context.channel().config().setAutoRead(true);
-                workers.execute(() -> begin(context, space.get(0)));
+                workers.execute(() -> begin(context, space.get(0), who));
             }
         });
     }
 
-    private void begin(ChannelHandlerContext context, String space) {
+    private void begin(ChannelHandlerContext context, String space, @Nullable Login who) {
         try {
-            if (sights.view(space, context.channel())) {
+            if (sights.view(space, context.channel(), who)) {
                 return;
             }
         } catch (Refused e) {

@@ -12,16 +12,14 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.http.HttpDecoderConfig;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.flow.FlowControlHandler;
-import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Clock;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,15 +28,11 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
 import org.gridspace.viewer.sight.Spaces;
 
 /** The console: a web server that shows spaces to browsers, and to programs under {@code /api}. Thread-safe. */
 public final class ConsoleServer implements AutoCloseable {
-    private static final int MOST_LINE = 4096;
-    /** A browser keeps up to 180 cookies of 4 kB for a host name, and sends those of every program at localhost. */
-    private static final int MOST_HEADERS = 1 << 20;
-
-    private static final int IDLE_SECONDS = 90;
     private static final int WORKERS = 4;
     private static final int LOW_WATER = 64 << 10;
     private static final int HIGH_WATER = 1 << 20;
@@ -71,14 +65,15 @@ public final class ConsoleServer implements AutoCloseable {
     /**
      * Listens.
      *
-     * @param wanted on which address; in a process with keys it stays on loopback, as its pages aren't encrypted
+     * @param host on which address; beyond loopback, a process with keys speaks HTTPS only
      * @param port 0 for any free one
      * @param spaces what there is to see; closed with this
      * @throws BindException if the port is taken; the message names it
      */
-    public static ConsoleServer start(String wanted, int port, Spaces spaces) throws IOException {
-        boolean hasKeys = Keys.ofProcess() != null;
-        String host = hasKeys ? GridNetwork.LOOPBACK : wanted;
+    public static ConsoleServer start(String host, int port, Spaces spaces) throws IOException {
+        Membership keys = Keys.ofProcess();
+        boolean isEncrypted = keys != null && !InetAddress.getByName(host).isLoopbackAddress();
+        var porch = new Porch(keys, isEncrypted);
         var group = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("gridspace-console", true), NioIoHandler.newFactory());
         var workers = new ScheduledThreadPoolExecutor(WORKERS, new DefaultThreadFactory("gridspace-console-ask", true));
@@ -97,12 +92,8 @@ public final class ConsoleServer implements AutoCloseable {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         browsers.add(channel);
+                        porch.receive(channel, gate.join());
                         channel.pipeline()
-                                .addLast(new IdleStateHandler(IDLE_SECONDS, 0, 0))
-                                .addLast(new HttpServerCodec(new HttpDecoderConfig()
-                                        .setMaxInitialLineLength(MOST_LINE)
-                                        .setMaxHeaderSize(MOST_HEADERS)))
-                                .addLast(new Requests())
                                 .addLast(new FlowControlHandler())
                                 .addLast(new ConsoleHandler(gate.join(), api, pages, sights, workers));
                     }
@@ -121,9 +112,12 @@ public final class ConsoleServer implements AutoCloseable {
         Channel listening = bound.channel();
         int its = ((InetSocketAddress) listening.localAddress()).getPort();
         String shown = GridNetwork.advertised(host);
-        gate.complete(new Gate(names(shown, its), its, hasKeys));
+        URI uri = URI.create((isEncrypted ? "https://" : "http://") + new TrackerAddress(shown, its));
+        gate.complete(new Gate(uri, names(shown, its), keys, Clock.systemUTC()));
         group.next().execute(() -> listening.config().setAutoRead(true));
-        URI uri = URI.create("http://" + new TrackerAddress(shown, its));
+        if (keys != null) {
+            spaces.announce(keys.member().name(), uri.getAuthority());
+        }
         return new ConsoleServer(group, listening, browsers, workers, sights, gate.join(), uri);
     }
 
@@ -142,7 +136,7 @@ public final class ConsoleServer implements AutoCloseable {
 
     /** The same for who may also change something: the key stands behind the {@code #}, which no browser sends anywhere. */
     public URI unlockedUri() {
-        return URI.create(uri + "/#k=" + gate.key());
+        return URI.create(gate.ownLink());
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.util.Map;
@@ -21,9 +22,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLSession;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.gridspace.client.RequestRefused;
+import org.gridspace.failure.PolicyDenied;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +72,13 @@ record Exchange(ChannelHandlerContext context, FullHttpRequest request, Runnable
         }
     }
 
+    /** The session of its connection; null if that isn't encrypted. */
+    @Nullable
+    SSLSession tls() {
+        SslHandler handler = context.pipeline().get(SslHandler.class);
+        return handler == null ? null : handler.engine().getSession();
+    }
+
     /** The browser is let in. */
     void unlock(String cookie) {
         json(HttpResponseStatus.OK, Map.of("unlocked", true), cookie);
@@ -78,17 +88,15 @@ record Exchange(ChannelHandlerContext context, FullHttpRequest request, Runnable
     void fail(Throwable problem) {
         boolean isWrapped = problem instanceof CompletionException || problem instanceof ExecutionException;
         Throwable cause = isWrapped && problem.getCause() != null ? problem.getCause() : problem;
+        PolicyDenied denial = RequestRefused.denialOf(cause);
         if (cause instanceof Refused refused) {
             refuse(refused);
-        } else if (cause instanceof IllegalArgumentException) {
+        } else if (denial != null) {
+            refuse(new Refused(HttpResponseStatus.FORBIDDEN, String.valueOf(denial.getMessage())));
+        } else if (cause instanceof IllegalArgumentException || cause instanceof RequestRefused) {
             refuse(new Refused(HttpResponseStatus.BAD_REQUEST, String.valueOf(cause.getMessage())));
         } else if (cause instanceof NoSuchElementException) {
             refuse(new Refused(HttpResponseStatus.NOT_FOUND, String.valueOf(cause.getMessage())));
-        } else if (cause instanceof RequestRefused) {
-            boolean isDenied = RequestRefused.denialOf(cause) != null;
-            refuse(new Refused(
-                    isDenied ? HttpResponseStatus.FORBIDDEN : HttpResponseStatus.BAD_REQUEST,
-                    String.valueOf(cause.getMessage())));
         } else if (cause instanceof IOException || cause instanceof TimeoutException) {
             LOG.debug("a space doesn't answer", cause);
             refuse(Refused.away());

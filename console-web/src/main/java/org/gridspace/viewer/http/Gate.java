@@ -1,7 +1,10 @@
 package org.gridspace.viewer.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -10,59 +13,78 @@ import io.netty.handler.codec.http.cookie.CookieHeaderNames;
 import io.netty.handler.codec.http.cookie.DefaultCookie;
 import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import io.netty.handler.codec.http.cookie.ServerCookieEncoder;
-import java.nio.charset.StandardCharsets;
+import java.net.URI;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
-import java.util.HexFormat;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
+import javax.net.ssl.SSLSession;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.NotAdmitted;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may ask what. Everybody who reaches the console may look, unless it has a member's rights; only a browser that was started with the key may change anything. Other sites' pages may neither: the name under which the
- * console was asked must be its own (or a name of theirs could be made to point here), and so must be the page that asks. Thread-safe.
+ * Who may ask. Without keys everybody who reaches the console may look; with keys, and to change anything, a browser has to have come with the
+ * console's key or with a member's link. Other sites' pages may do neither: the name under which the console was asked must be its own (or a name of theirs
+ * could be made to point here), and so must be the page that asks. Thread-safe.
  */
 final class Gate {
-    private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int KEY_BYTES = 16;
+    /** How long a link is good. */
+    static final Duration LINK = Duration.ofMinutes(10);
 
+    private static final Duration LOGIN = Duration.ofHours(12);
+
+    private final URI uri;
     private final Set<String> hosts;
     private final String cookieName;
-    private final boolean isPrivate;
-    private final String key = HexFormat.of().formatHex(random());
-    private final String cookie = HexFormat.of().formatHex(random());
+    private final @Nullable Members members;
+    private final Login own;
+    private final String key = Secrets.newWord();
+    private final String cookie = Secrets.newWord();
+
+    private record Members(Membership keys, Secrets links, Secrets logins) {}
 
     /**
      * A gate.
      *
+     * @param uri where the console is; its port tells the cookies of two on one machine apart
      * @param hosts under which names it's asked: HOST:PORT
-     * @param port which tells the cookies of two consoles on one machine apart
-     * @param isPrivate whether looking takes the key, too
+     * @param keys null without
      */
-    Gate(Set<String> hosts, int port, boolean isPrivate) {
-        this.isPrivate = isPrivate;
+    Gate(URI uri, Set<String> hosts, @Nullable Membership keys, Clock clock) {
+        this.uri = uri;
         this.hosts = Set.copyOf(hosts);
-        this.cookieName = "gridspace-" + port;
+        this.cookieName = "gridspace-" + uri.getPort();
+        this.members = keys == null
+                ? null
+                : new Members(keys, new Secrets(keys, clock, LINK), new Secrets(keys, clock, LOGIN));
+        this.own = new Login(keys == null ? null : keys.member(), false, () -> false);
     }
 
-    private static byte[] random() {
-        byte[] bytes = new byte[KEY_BYTES];
-        RANDOM.nextBytes(bytes);
-        return bytes;
+    /** The address for who has started the console. */
+    String ownLink() {
+        return linkWith(key);
     }
 
-    /** What unlocks. */
-    String key() {
-        return key;
+    private String linkWith(String word) {
+        return uri + "/#k=" + word;
     }
 
-    /** Lets a request through, or not: where it was sent to, and from which site. */
-    void check(HttpRequest request) {
+    private boolean isEncrypted() {
+        return uri.getScheme().equals("https");
+    }
+
+    /** Lets a request through, or not: how and where it was sent, and from which site. */
+    void check(HttpRequest request, boolean cameEncrypted) {
         String host = request.headers().get(HttpHeaderNames.HOST, "");
         String origin = request.headers().get(HttpHeaderNames.ORIGIN);
-        if (!hosts.contains(host)) {
-            throw new Refused(HttpResponseStatus.FORBIDDEN, "This console isn't called that.");
-        } else if (origin != null && !origin.equals("http://" + host)) {
-            throw new Refused(HttpResponseStatus.FORBIDDEN, "Pages of other sites may not ask here.");
+        if (isEncrypted() && !cameEncrypted) {
+            throw forbidden("This console speaks HTTPS only: `gridspace console --link` prints its address.");
+        } else if (!hosts.contains(host)) {
+            throw forbidden("This console isn't called that.");
+        } else if (origin != null && !origin.equals((cameEncrypted ? "https://" : "http://") + host)) {
+            throw forbidden("Pages of other sites may not ask here.");
         }
         if (request.method().equals(HttpMethod.POST)) {
             CharSequence type = request.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
@@ -72,50 +94,79 @@ final class Gate {
         }
     }
 
-    /** Lets those through who may look. */
-    void checkLooking(HttpRequest request) {
-        if (isPrivate && !isUnlocked(request)) {
-            throw new Refused(
-                    HttpResponseStatus.FORBIDDEN,
-                    "This grid has keys: open the address that the console has printed, with all that follows the #.");
-        }
+    /** Whether a request is of somebody who may look. */
+    boolean mayLook(HttpMessage request) {
+        return members == null || login(request) != null;
     }
 
-    /** Lets only those through who have unlocked. */
-    void checkUnlocked(HttpRequest request) {
-        if (!isUnlocked(request)) {
-            throw new Refused(
-                    HttpResponseStatus.FORBIDDEN,
-                    "Reading only: open the address that the console has printed, with all that follows the #.");
-        }
+    /** Lets those through who may look; null for one who needs no login for that. */
+    @Nullable
+    Login looking(HttpRequest request) {
+        return members == null ? null : changing(request);
     }
 
-    boolean isUnlocked(HttpRequest request) {
-        String header = request.headers().get(HttpHeaderNames.COOKIE);
-        if (header != null) {
-            for (Cookie each : ServerCookieDecoder.STRICT.decode(header)) {
-                if (each.name().equals(cookieName) && isSame(each.value(), cookie)) {
-                    return true;
-                }
+    /** Lets only those through who have logged in. */
+    Login changing(HttpRequest request) {
+        Login login = login(request);
+        if (login == null) {
+            throw forbidden(
+                    members == null
+                            ? "Reading only: open the address that the console has printed, with all that follows the #."
+                            : "This grid has keys: open the link that `gridspace console --link` prints, with all that follows the #.");
+        }
+        return login;
+    }
+
+    /** Who a request is of; null if it doesn't say. */
+    @Nullable
+    Login login(HttpMessage request) {
+        for (Cookie each : ServerCookieDecoder.STRICT.decode(request.headers().get(HttpHeaderNames.COOKIE, ""))) {
+            if (each.name().equals(cookieName)) {
+                return isSame(each.value(), cookie) ? own : members == null ? null : members.logins.find(each.value());
             }
         }
-        return false;
+        return null;
     }
 
-    /** The cookie for who has the key; null for who hasn't. */
-    @Nullable
-    String unlock(String with) {
-        if (!isSame(with, key)) {
-            return null;
+    /** A link for the member at the other end of a connection, which is null if it isn't encrypted. */
+    String link(@Nullable SSLSession session) {
+        if (members == null || session == null) {
+            throw forbidden("Links are for members, who show their certificates: `gridspace console --link`.");
         }
-        var made = new DefaultCookie(cookieName, cookie);
+        try {
+            return linkWith(members.links.give(members.keys.admit(session)));
+        } catch (NotAdmitted e) {
+            throw forbidden(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The cookie for who has the console's key, or that of a link. */
+    String unlock(String with) {
+        var made = new DefaultCookie(cookieName, isSame(with, key) ? cookie : logIn(with));
         made.setHttpOnly(true);
+        made.setSecure(isEncrypted());
         made.setPath("/");
         made.setSameSite(CookieHeaderNames.SameSite.Strict);
         return ServerCookieEncoder.STRICT.encode(made);
     }
 
+    private String logIn(String word) {
+        if (members == null) {
+            throw forbidden("That key is of another console, or of an earlier start.");
+        }
+        Login linked = members.links.use(word);
+        if (linked == null) {
+            throw forbidden(
+                    "That link is used, over, or of an earlier start: `gridspace console --link` prints another.");
+        }
+        return members.logins.give(Objects.requireNonNull(linked.member()));
+    }
+
+    private static Refused forbidden(String why) {
+        return new Refused(HttpResponseStatus.FORBIDDEN, why);
+    }
+
     private static boolean isSame(String one, String other) {
-        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+        return MessageDigest.isEqual(one.getBytes(UTF_8), other.getBytes(UTF_8));
     }
 }

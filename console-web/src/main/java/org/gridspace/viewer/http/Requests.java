@@ -1,20 +1,42 @@
 package org.gridspace.viewer.http;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpContentException;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Puts requests together. One that is too long goes on without its body and as a failed one: so its refusal waits for its turn. */
 final class Requests extends HttpObjectAggregator {
     private static final int MOST_BODY = 12 << 20;
 
-    Requests() {
+    private static final int MOST_OF_A_STRANGER = 4 << 10;
+
+    private final Predicate<HttpMessage> isKnown;
+
+    /** @param isKnown whether a request is of somebody who may look: others have nothing long to say */
+    Requests(Predicate<HttpMessage> isKnown) {
         super(MOST_BODY, true);
+        this.isKnown = isKnown;
+    }
+
+    @Override
+    protected boolean isContentLengthInvalid(HttpMessage start, int most) {
+        return isKnown.test(start)
+                ? super.isContentLengthInvalid(start, most)
+                : HttpUtil.isTransferEncodingChunked(start) || super.isContentLengthInvalid(start, MOST_OF_A_STRANGER);
+    }
+
+    @Override
+    protected @Nullable Object newContinueResponse(HttpMessage start, int most, ChannelPipeline pipeline) {
+        return isKnown.test(start) ? super.newContinueResponse(start, most, pipeline) : null;
     }
 
     @Override

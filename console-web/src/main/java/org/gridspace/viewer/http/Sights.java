@@ -4,9 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -14,6 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.server.access.Right;
+import org.gridspace.viewer.sight.SpaceRights;
 import org.gridspace.viewer.sight.SpaceSight;
 import org.gridspace.viewer.sight.Spaces;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +40,8 @@ final class Sights implements AutoCloseable {
     /** A space that is looked at. */
     private final class Seen implements Runnable {
         private final SpaceSight sight;
-        private final Set<Channel> viewers = ConcurrentHashMap.newKeySet();
+        private final SpaceRights rights;
+        private final Map<Channel, Optional<Login>> viewers = new ConcurrentHashMap<>();
         private final AtomicBoolean busy = new AtomicBoolean();
         private @Nullable ScheduledFuture<?> ticking;
         private int ticks;
@@ -44,6 +49,7 @@ final class Sights implements AutoCloseable {
 
         Seen(String name) {
             sight = new SpaceSight(name, spaces);
+            rights = new SpaceRights(sight);
         }
 
         @Override
@@ -69,11 +75,27 @@ final class Sights implements AutoCloseable {
             }
         }
 
-        private void send(String frame) {
-            for (Channel viewer : viewers) {
-                if (viewer.isWritable()) {
-                    viewer.writeAndFlush(new TextWebSocketFrame(frame));
+        private void send(String frame) throws JsonProcessingException {
+            for (Map.Entry<Channel, Optional<Login>> each : viewers.entrySet()) {
+                Channel viewer = each.getKey();
+                Login who = each.getValue().orElse(null);
+                if (who != null && who.isOver()) {
+                    viewer.close();
+                } else if (viewer.isWritable()) {
+                    viewer.writeAndFlush(
+                            new TextWebSocketFrame(who != null && who.isGuest() ? seenBy(who, frame) : frame));
                 }
+            }
+        }
+
+        private String seenBy(Login guest, String frame) throws JsonProcessingException {
+            try {
+                guest.in(rights).require(Right.READ);
+                return frame;
+            } catch (PolicyDenied e) {
+                return Api.JSON.writeValueAsString(sight.deniedBy(e));
+            } catch (IOException e) {
+                return Api.JSON.writeValueAsString(sight.deniedBy(new PolicyDenied("It doesn't answer who may", e)));
             }
         }
     }
@@ -95,6 +117,11 @@ final class Sights implements AutoCloseable {
     /** A space, looked at from here on. */
     SpaceSight of(String name) {
         return seen(name).sight;
+    }
+
+    /** Who may do what there. */
+    SpaceRights rights(String name) {
+        return seen(name).rights;
     }
 
     private Seen seen(String name) {
@@ -122,12 +149,12 @@ final class Sights implements AutoCloseable {
     }
 
     /** A browser wants to have a frame a second; false if too many do. */
-    boolean view(String name, Channel viewer) {
+    boolean view(String name, Channel viewer, @Nullable Login who) {
         Seen space = seen(name);
         if (space.viewers.size() >= MOST_VIEWERS) {
             return false;
         }
-        space.viewers.add(viewer);
+        space.viewers.put(viewer, Optional.ofNullable(who));
         viewer.closeFuture().addListener(closed -> space.viewers.remove(viewer));
         timer.execute(space);
         return true;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.gridspace.client.session.ClientName;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.viewer.words.Amounts;
 import org.gridspace.viewer.words.Verdict;
@@ -178,5 +179,10 @@ final class Alerts {
                         + (full ? "" : "at " + Amounts.bytes(figures.heapMost()) + " ") + "writes are refused.",
                 "There's room when entries have been taken or have expired, or with a larger -Xmx.",
                 ""));
+    }
+
+    static Overview.Alert denied(String space, PolicyDenied denial) {
+        return new Overview.Alert(
+                Verdict.BAD, "The space " + space + " can't be looked into.", denial.getMessage() + ".", "");
     }
 }

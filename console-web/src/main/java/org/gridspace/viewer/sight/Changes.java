@@ -20,14 +20,23 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
+import org.gridspace.server.access.Right;
 import org.jspecify.annotations.Nullable;
 
 /** What somebody who looks into a space may change in it. Every method says in its exception why nothing has happened. Thread-safe; blocks. */
 public final class Changes {
     private final SpaceSight sight;
 
-    /** Those of that space. */
+    private final Permission permission;
+
+    /** Those of that space, as far as it lets this process. */
     public Changes(SpaceSight sight) {
+        this(sight, Permission.AS_THIS_PROCESS);
+    }
+
+    /** The same for somebody who may have fewer rights. */
+    public Changes(SpaceSight sight, Permission permission) {
+        this.permission = permission;
         this.sight = sight;
     }
 
@@ -53,6 +62,7 @@ public final class Changes {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("The space knows no class " + className
                         + " with the fields " + String.join(", ", values.keySet()) + "."));
+        permission.requireToWrite(type);
         List<EntryType.Field> fields = type.fields();
         byte[] @Nullable [] packed = new byte[fields.size()][];
         for (int i = 0; i < packed.length; i++) {
@@ -67,6 +77,7 @@ public final class Changes {
 
     /** Takes an entry out of the space, unless somebody keeps it from others. */
     public void take(long entry) throws Exception {
+        permission.require(Right.TAKE);
         Answer.Page page =
                 SpaceSight.get(sight.space().onlooker().look(new Question.Inspect(entry), Answer.Page.class));
         if (page.rows().isEmpty()) {
@@ -88,6 +99,7 @@ public final class Changes {
 
     /** Gives an entry another lease, from now. */
     public void renew(long entry, long leaseMillis) throws Exception {
+        permission.require(Right.WRITE);
         SpaceLease lease = sight.space().onlooker().leaseOf(entry);
         try {
             lease.renew(leaseMillis);
@@ -116,10 +128,11 @@ public final class Changes {
     }
 
     private void cutShort(boolean waits, long number) throws Exception {
+        permission.require(Right.ADMINISTER);
         try {
             SpaceSight.get(sight.space().onlooker().cutShort(waits, number));
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof RequestRefused) {
+            if (e.getCause() instanceof RequestRefused && RequestRefused.denialOf(e) == null) {
                 throw new IllegalArgumentException("It has ended already.", e);
             }
             throw e;

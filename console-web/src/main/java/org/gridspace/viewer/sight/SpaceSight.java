@@ -152,8 +152,7 @@ public final class SpaceSight implements AutoCloseable {
     /** The want of a right that the last look has failed for; null if there is none. */
     public @Nullable PolicyDenied denial() {
         synchronized (looking) {
-            Throwable cause = failure instanceof ExecutionException ? failure.getCause() : failure;
-            return cause == null ? null : RequestRefused.denialOf(cause);
+            return failure == null ? null : RequestRefused.denialOf(failure);
         }
     }
 
@@ -163,26 +162,10 @@ public final class SpaceSight implements AutoCloseable {
         Overview last = overview;
         long awayMillis = Math.max(1, now - silentSince);
         PolicyDenied denial = denial();
-        List<Overview.Alert> alerts = List.of(
-                denial == null
-                        ? Alerts.away(name, now - silentSince)
-                        : new Overview.Alert(
-                                Verdict.BAD,
-                                "The space " + name + " can't be looked into.",
-                                denial.getMessage() + ".",
-                                ""));
+        List<Overview.Alert> alerts =
+                List.of(denial == null ? Alerts.away(name, now - silentSince) : Alerts.denied(name, denial));
         return last == null
-                ? new Overview(
-                        name,
-                        now,
-                        0,
-                        alerts,
-                        new Overview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
-                        List.of(),
-                        List.of(),
-                        hosts,
-                        List.of(),
-                        awayMillis)
+                ? nothing(alerts, hosts, awayMillis)
                 : new Overview(
                         name,
                         last.now(),
@@ -194,6 +177,26 @@ public final class SpaceSight implements AutoCloseable {
                         last.hosts(),
                         last.transactions(),
                         awayMillis);
+    }
+
+    /** All that somebody sees who may not look. */
+    public Overview deniedBy(PolicyDenied denial) {
+        return nothing(List.of(Alerts.denied(name, denial)), List.of(), 1);
+    }
+
+    private Overview nothing(List<Overview.Alert> alerts, List<Overview.Host> itsHosts, long awayMillis) {
+        var figures = new Overview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        return new Overview(
+                name,
+                System.currentTimeMillis(),
+                0,
+                alerts,
+                figures,
+                List.of(),
+                List.of(),
+                itsHosts,
+                List.of(),
+                awayMillis);
     }
 
     private Overview look() throws Exception {

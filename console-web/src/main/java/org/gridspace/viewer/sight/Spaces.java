@@ -25,6 +25,9 @@ public interface Spaces extends AutoCloseable {
     /** What a command needs to find them, too, such as {@code --tracker 127.0.0.1:4160}; maybe empty. */
     String commandOptions();
 
+    /** Tells the grid where members may log in, until this is closed. */
+    default void announce(String member, String address) {}
+
     @Override
     void close();
 }

@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Prints the text that SPACE keeps; with FILE, replaces it first. Each line is a member's name or `role ROLE`, its rights, and "
                     + "the spaces where they hold, or *. What no line allows is refused. It holds for hosts with keys.",
-            "Rights: read write take notify transactions replicate submit-jobs run-jobs administer, or everything."
+            "Rights: read write take notify transactions replicate submit-jobs run-jobs administer, or everything.",
+            "Limits stand beside them, as in `role user entries=100k bytes=256m *` or `in all rate=50k *`: connections requests blocked registrations entries bytes rate."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class AccessCommand extends GridCommand {

@@ -67,11 +67,11 @@ public record Failure(ExitCode exitCode, String line, List<String> more) {
     /** The refusal behind a failure, unless it's a task's; null if there is none. */
     private static @Nullable Throwable denial(Throwable thrown) {
         for (Throwable e = thrown; e != null && !(e instanceof TaskFailed); e = e.getCause()) {
-            if (e instanceof PolicyDenied || e instanceof NotAdmitted || RequestRefused.denialOf(e) != null) {
+            if (e instanceof PolicyDenied || e instanceof NotAdmitted) {
                 return e;
             }
         }
-        return null;
+        return RequestRefused.denialOf(thrown);
     }
 
     private static Failure ofOthers(Throwable e) {

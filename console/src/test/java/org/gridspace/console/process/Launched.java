@@ -26,6 +26,7 @@ final class Launched implements AutoCloseable {
     /** For a command that works for a minute on a quiet machine: within the limit of all tests, so that a failure has what it said. */
     static final Duration LONGEST = Duration.ofMinutes(9);
 
+    private static final String MAIN = "org.gridspace.console.Gridspace";
     private static final String SHIPPED = DIST.resolve("lib") + File.separator + "*";
     private static final String WITH_TESTS = SHIPPED + File.pathSeparator + DIST.resolveSibling("test-classes");
 
@@ -85,6 +86,13 @@ final class Launched implements AutoCloseable {
         return start(keys.getParent(), command, args);
     }
 
+    /** A program of these tests as that member. */
+    static Launched programAs(Path keys, Class<?> main, String... args) {
+        List<String> command = command(List.of("-Dgridspace.keys=" + keys), WITH_TESTS, args);
+        command.set(command.indexOf(MAIN), main.getName());
+        return start(keys.getParent(), command, args);
+    }
+
     /** On a machine that has this name for its loopback address; for root. */
     static Launched gridspaceAt(String name, Path hosts, String... args) throws IOException {
         Files.writeString(hosts, "127.0.0.1 localhost " + name + "\n");
@@ -108,7 +116,7 @@ final class Launched implements AutoCloseable {
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         command.add("-Dgridspace.sandbox.image=" + DIST.resolve("runtime-image"));
         command.addAll(jvmOptions);
-        command.addAll(List.of("-cp", classPath, "org.gridspace.console.Gridspace"));
+        command.addAll(List.of("-cp", classPath, MAIN));
         command.addAll(List.of(args));
         return command;
     }

@@ -9,23 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.KeyPair;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.gridspace.keys.Joining;
-import org.gridspace.keys.KeyFolder;
-import org.gridspace.keys.Member;
-import org.gridspace.keys.Membership;
-import org.gridspace.keys.Pem;
 import org.gridspace.keys.Role;
-import org.gridspace.keys.Token;
 import org.gridspace.testkit.LiveFolder;
-import org.gridspace.tracker.authority.Authority;
 import org.gridspace.vocabulary.HostPort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,21 +102,8 @@ class OpenNetworkTest {
         assertThat(String.join("\n", launched.err())).contains(words);
     }
 
-    /** What the first machine does is done in this process: it only writes files. */
-    private Authority authority() throws IOException {
-        return Authority.of(Membership.in(new KeyFolder(folder.resolve("admin")), Clock.systemUTC()))
-                .orElseThrow();
-    }
-
     private void join(String name, Role role) throws Exception {
-        Authority authority = authority();
-        KeyPair key = Pem.newKey();
-        var its = new KeyFolder(folder.resolve(name));
-        its.write(KeyFolder.KEY, Pem.of(key));
-        its.tracker(new HostPort("10.0.0.1", 4160));
-        Token token = authority.issue(new Member("lab", name, Set.of(role), name), Authority.TOKEN);
-        Joining.keep(
-                its, authority.own().authority(), authority.join(token.secret(), key.getPublic()), Clock.systemUTC());
+        new KeyFolders(folder).join(name, Set.of(role), new HostPort("10.0.0.1", 4160));
     }
 
     @Test
@@ -146,6 +124,9 @@ class OpenNetworkTest {
         Files.writeString(folder.resolve("Plain.java"), JINI_PROGRAM);
         assertThat(run("ada", "run Plain.java")).containsExactly("through TLS");
 
+        assertThat(start("admin", "console --host 10.0.0.1").awaitReady()).endsWith("https://10.0.0.1:8470");
+        assertThat(run("ada", "console --link")).singleElement().asString().startsWith("https://10.0.0.1:8470/#k=");
+
         Files.writeString(
                 folder.resolve("rights"),
                 "\ufeffada read write take notify transactions *\r\n",
@@ -159,10 +140,7 @@ class OpenNetworkTest {
 
     @Test
     void hostThatFollows_revoked_isReplacedAndHearsNothingMore() throws Exception {
-        Authority.found(
-                new KeyFolder(folder.resolve("admin")),
-                new Member("lab", "admin", Set.of(Role.ADMIN), "admin"),
-                Clock.systemUTC());
+        new KeyFolders(folder).found();
         for (String host : List.of("box", "attic", "shed", "spare")) {
             join(host, Role.HOST);
         }
@@ -180,7 +158,7 @@ class OpenNetworkTest {
         join("ada", Role.USER);
         assertThat(run("ada", "stats render")).noneMatch(line -> line.contains("doesn't answer"));
 
-        authority().revoke("attic");
+        new KeyFolders(folder).authority().revoke("attic");
         start("spare", "space c --host 10.0.0.3 --data spare-data --durability async")
                 .awaitReady();
         await().atMost(Launched.LONGEST)

@@ -1,10 +1,14 @@
 package org.gridspace.server.engine;
 
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.Checks;
 import org.gridspace.server.engine.entries.Contents;
+import org.gridspace.server.engine.session.Grants;
 import org.gridspace.server.engine.session.NamedLock;
+import org.gridspace.server.engine.session.Registration;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Sessions;
 import org.gridspace.server.engine.session.SharedHeap;
@@ -28,6 +32,7 @@ public final class Occupancy {
     private final Transactions transactions;
     private final Checks checks;
     private final Heaps heaps;
+    private final Grants<Registration> registrations;
 
     /** That of a space. */
     public Occupancy(SpaceEngine engine) {
@@ -37,6 +42,7 @@ public final class Occupancy {
         transactions = state.transactions();
         checks = state.checks();
         heaps = state.heaps();
+        registrations = state.registrations().grants();
     }
 
     /** How many entries there are, with those that transactions hold back. */
@@ -47,6 +53,45 @@ public final class Occupancy {
     /** How many bytes their fields have. */
     public long fieldBytes() {
         return contents.table().fieldBytes();
+    }
+
+    /** How many entries are counted to a {@linkplain SessionId#party() party}. Here and below, party 0 is everybody. */
+    public long entries(long party) {
+        return party == 0 ? entries() : contents.table().parties().entries(party);
+    }
+
+    /** How many bytes their fields have. */
+    public long fieldBytes(long party) {
+        return party == 0 ? fieldBytes() : contents.table().parties().bytes(party);
+    }
+
+    /** How many registrations a party has. */
+    public long registrations(long party) {
+        return party == 0 ? registrations.size() : registrations.ofParty(party);
+    }
+
+    /** How many of its requests wait for entries or locks. Looks at all sessions. */
+    public long blocked(long party) {
+        return sum(
+                party, session -> session.waits().size() + session.lockWaits().size());
+    }
+
+    /** How many sessions it has. Looks at all. */
+    public long sessions(long party) {
+        return sum(party, session -> 1);
+    }
+
+    private long sum(long party, ToIntFunction<Session> count) {
+        long sum = 0;
+        for (Session session : sessions.all()) {
+            sum += party == 0 || session.id().party() == party ? count.applyAsInt(session) : 0;
+        }
+        return sum;
+    }
+
+    /** Whether there is a session of that name. */
+    public boolean isOpen(SessionId id) {
+        return sessions.get(id) != null;
     }
 
     /** How much memory the indexes take that queries have had made, in bytes. Looks at all types. */

@@ -13,9 +13,11 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.OutsideCommand;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.Polling;
@@ -58,6 +60,31 @@ class EngineImageTest {
         engine.apply(
                 new ServiceCommand.SetAccess("ada read * # Größe\n"), engine.nowMillis(), (request, outcome) -> {});
         assertThat(restore(Images.of(engine)).access()).isEqualTo("ada read * # Größe\n");
+    }
+
+    @Test
+    void entries_ofParties_areCountedToThemAfterAnImageToo() throws Exception {
+        SpaceEngine engine = RichState.engine(7);
+        Function<Command, Outcome> apply =
+                command -> engine.apply(command, engine.nowMillis(), (request, outcome) -> {});
+        apply.apply(new ServiceCommand.RaiseLevel(3));
+        int type = ((Outcome.TypeDefined) apply.apply(new PlainCommand.DefineType(ScopeScenario.TASK))).typeId();
+        long[] parties = {SessionId.party(1L << 60), SessionId.party(-1)};
+        for (int i = 0; i < 5; i++) {
+            var open = new ServiceCommand.OpenSession(new SessionId(parties[i / 2 % 2], i), 60_000);
+            long session = ((Outcome.SessionOpened) apply.apply(open)).session();
+            apply.apply(new Command.OfSession(
+                    session, new Request.Write(1, 0, EngineScenario.entry(1_000 + i, type, "of", "party"))));
+        }
+
+        SpaceEngine restored = restore(Images.of(engine));
+        var counts = new Occupancy(restored);
+        assertThat(Images.of(restored)).isEqualTo(Images.of(engine));
+        assertThat(List.of(counts.entries(parties[0]), counts.entries(parties[1])))
+                .containsExactly(3L, 2L);
+        assertThat(counts.fieldBytes(parties[0])).isPositive().isEqualTo(new Occupancy(engine).fieldBytes(parties[0]));
+        restored.apply(new ServiceCommand.Tick(), restored.nowMillis() + 2_000, (request, outcome) -> {});
+        assertThat(counts.entries(parties[0]) + counts.fieldBytes(parties[1])).isZero();
     }
 
     static void assertGolden(SpaceEngine engine, String file) throws Exception {

@@ -97,7 +97,7 @@ public final class Needs {
         }
         Request asked = request.asked();
         Set<Right> needed = EnumSet.noneOf(Right.class);
-        needed.addAll(own(asked));
+        needed.addAll(isTakeByNumber(asked, rights) ? NONE : own(asked));
         if (asked instanceof Operation.Under under && under.transaction() != 0) {
             needed.add(Right.TRANSACTIONS);
         }
@@ -114,6 +114,13 @@ public final class Needs {
         }
         needed.removeAll(rights);
         return needed.isEmpty() ? null : needed.iterator().next();
+    }
+
+    /** Who may take any entry may also end its lease: that is how one is taken by its number. */
+    private static boolean isTakeByNumber(Request request, Set<Right> rights) {
+        return request instanceof Request.CancelLease cancel
+                && cancel.kind() == LeaseKind.ENTRY
+                && rights.contains(Right.TAKE);
     }
 
     private static Set<Right> own(Request request) {
@@ -151,8 +158,8 @@ public final class Needs {
         return request instanceof Request.Commit commit ? commit.lastWrites() : List.of();
     }
 
-    /** A type that isn't there may be one whose definition is on its way, and could be either. Workers write subtasks. */
-    private static Set<Right> toWrite(@Nullable EntryType type, Set<Right> rights) {
+    /** What it takes beside {@code write} to write an entry of a type. One that isn't there may be one whose definition is on its way, and could be either. Workers write subtasks. */
+    public static Set<Right> toWrite(@Nullable EntryType type, Set<Right> rights) {
         if (type == null) {
             return Set.of(Right.SUBMIT_JOBS, Right.RUN_JOBS);
         } else if (isA(type, JobEntry.class) || isTask(type) && !rights.contains(Right.RUN_JOBS)) {

@@ -35,6 +35,11 @@ public final class Permits {
         this.isAlone = isAlone;
     }
 
+    /** Of a space that has no members. */
+    public static Permits withoutKeys() {
+        return new Permits("", null, false);
+    }
+
     /** Takes in the text that the space keeps, empty for none; answers whether it's another one. */
     public synchronized boolean follow(String text) {
         if (text.equals(kept)) {
@@ -68,16 +73,33 @@ public final class Permits {
                 : now.of(member, space);
     }
 
+    /** How much a member may have; with null, all together. */
+    public long most(Limit limit, @Nullable Member member) {
+        return member == null ? rules.mostInAll(limit, space) : rules.most(limit, member, space);
+    }
+
     /** What a member is told that lacks a right. The log has it once a minute. */
     public String refusal(Member member, Right right) {
-        String text = member + " lacks the right '" + right + "' in the space " + space;
+        String text = right.lackedBy(member, space);
+        warn(member.name() + " " + right, text);
+        return text + "; `gridspace access " + space + "` shows who may do what";
+    }
+
+    /** The same for a member, or with null for all together, at a limit. */
+    public String refusal(@Nullable Member member, Limit limit) {
+        String who = member == null ? "all members together" : member.toString();
+        String text =
+                who + " would be beyond the limit " + limit + "=" + most(limit, member) + " in the space " + space;
+        warn(who + " " + limit, text);
+        return text + ". Nothing happened; `gridspace access " + space + " FILE` sets limits";
+    }
+
+    private void warn(String key, String text) {
         long now = System.nanoTime();
-        String key = member.name() + " " + right;
         Long last = warnedNanos.get(key);
         if (last == null || now - last >= BETWEEN_WARNINGS_NANOS) {
             warnedNanos.put(key, now);
             LOG.log(Level.WARNING, text);
         }
-        return text + "; `gridspace access " + space + "` shows who may do what";
     }
 }

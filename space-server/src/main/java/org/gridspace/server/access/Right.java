@@ -1,6 +1,7 @@
 package org.gridspace.server.access;
 
 import java.util.Locale;
+import org.gridspace.keys.Member;
 
 /** What a member may be allowed to do in a space. */
 public enum Right {
@@ -27,5 +28,10 @@ public enum Right {
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Says that a member hasn't this right in the space of that name. */
+    public String lackedBy(Member member, String space) {
+        return member + " lacks the right '" + this + "' in the space " + space;
     }
 }

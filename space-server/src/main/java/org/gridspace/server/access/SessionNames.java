@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 import org.gridspace.keys.Member;
+import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.wire.Request;
 
 /**
@@ -47,16 +48,23 @@ public final class SessionNames {
         return request;
     }
 
-    /** What the space calls a member's session of that name. */
+    /** What the space calls a member's session of that name. Its upper half is the member's {@link #party}. */
     public static UUID of(Member member, long high, long low) {
+        byte[] name =
+                ByteBuffer.allocate(2 * Long.BYTES).putLong(high).putLong(low).array();
+        return new UUID(party(member), hash(name, member));
+    }
+
+    /** The number to which the space counts what a member keeps in it. */
+    public static long party(Member member) {
+        return SessionId.party(hash(new byte[0], member));
+    }
+
+    private static long hash(byte[] first, Member member) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(ByteBuffer.allocate(2 * Long.BYTES)
-                    .putLong(high)
-                    .putLong(low)
-                    .array());
-            ByteBuffer hash = ByteBuffer.wrap(digest.digest(member.name().getBytes(UTF_8)));
-            return new UUID(hash.getLong(), hash.getLong());
+            digest.update(first);
+            return ByteBuffer.wrap(digest.digest(member.name().getBytes(UTF_8))).getLong();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * One connection: bytes to requests, replies to bytes. Replies gather until {@link #flush}; while the client doesn't read them,
  * its further requests stay where they are, first in here, then in the operating systems' buffers. Confined to the event loop.
  */
-final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPort {
+final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPort, Backlogs.Holder {
     private static final Logger LOG = System.getLogger(FrameHandler.class.getName());
     private static final int GATHERED_BYTES = 64 << 10;
     private static final int FIRST_CAPACITY = 512;
@@ -50,6 +50,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
 
     private final SpaceLoop loop;
     private final Channel channel;
+    private final @Nullable Member member;
     private final Attachment attachment;
     private final FrameBuffer received = new FrameBuffer();
     private WireWriter gathered = new WireWriter(FIRST_CAPACITY);
@@ -59,6 +60,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
     private boolean processing;
     private boolean dirty;
     private boolean ended;
+    private boolean isHeldBack;
+    private boolean hasBacklog;
     /** Whether the client waits at the door, greeted, because nobody is known to lead the space at present. */
     private boolean waits;
 
@@ -68,6 +71,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
     FrameHandler(SpaceLoop loop, Channel channel) {
         this.loop = loop;
         this.channel = channel;
+        this.member = channel.attr(Reception.MEMBER).get();
         this.attachment = loop.service().connect(this);
     }
 
@@ -84,12 +88,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
 
     private boolean enter() {
         if (!loop.entered(this)) {
-            LOG.log(
-                    Level.WARNING,
-                    "refused a connection from " + remote() + ": there are "
-                            + loop.limits().connections() + " already");
-            ended = true;
-            channel.close();
+            drop("there are " + loop.limits().connections() + " already");
             return false;
         }
         checkSilenceIn(loop.limits().handshake().toNanos());
@@ -132,7 +131,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        channel.config().setAutoRead(channel.isWritable());
+        channel.config().setAutoRead(channel.isWritable() && !isHeldBack);
         if (channel.isWritable() && !processing) {
             process();
             loop.flush();
@@ -161,11 +160,43 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
                 }
             }
         } catch (WireFormatException e) {
-            LOG.log(Level.WARNING, "closed the connection from " + remote() + ": " + e.getMessage());
+            loop.warnOfClosing(channel, e.getMessage());
             end(FarewellCode.PROTOCOL, String.valueOf(e.getMessage()));
         } finally {
             processing = false;
         }
+        noteBacklog();
+    }
+
+    private void noteBacklog() {
+        long held = ended ? 0 : heldBytes();
+        if (held > 0 || hasBacklog) {
+            hasBacklog = held > 0;
+            loop.backlogs().note(this);
+        }
+    }
+
+    @Override
+    public long heldBytes() {
+        if (hasBacklog && !processing && received.size() < FIRST_CAPACITY) {
+            received.trim();
+        }
+        return Backlogs.heldBy(channel, received);
+    }
+
+    @Override
+    public void drop(String reason) {
+        loop.warnOfClosing(channel, reason);
+        ended = true;
+        channel.close();
+    }
+
+    @Override
+    public void resume() {
+        isHeldBack = false;
+        heardAtNanos = System.nanoTime();
+        process();
+        channel.config().setAutoRead(channel.isWritable() && !isHeldBack);
     }
 
     /** Handles the next frame; false if it hasn't arrived yet, or the client has to wait. */
@@ -176,6 +207,11 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
         }
         if (!greeted) {
             return nextOfPreface();
+        }
+        if (received.size() > 0 && attachment.mustWait()) {
+            isHeldBack = true;
+            channel.config().setAutoRead(false);
+            return false;
         }
         if (refusesLong()) {
             return true;
@@ -362,6 +398,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
 
     @Override
     public void attached() {
+        loop.attached(this);
         checkSilenceIn(silenceNanos());
         if (!loop.places().isEmpty()) {
             tellPlaces();
@@ -375,7 +412,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
 
     @Override
     public @Nullable Member member() {
-        return channel.attr(Reception.MEMBER).get();
+        return member;
     }
 
     @Override
@@ -403,6 +440,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
         if (!ended) {
             write();
             channel.flush();
+            noteBacklog();
         }
     }
 
@@ -414,9 +452,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
         gathered.reset(GATHERED_BYTES);
         channel.write(bytes, channel.voidPromise());
         if (isUnread(channel, loop.limits().unsentBytes())) {
-            LOG.log(Level.WARNING, "closed the connection from " + remote() + ": it doesn't read its replies");
-            ended = true;
-            channel.close();
+            drop("it doesn't read its replies");
         }
     }
 
@@ -448,20 +484,22 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
             return;
         }
         if (!attachment.isAttached()) {
-            LOG.log(
-                    Level.WARNING,
-                    "closed the connection from " + remote() + ": no session after "
-                            + loop.limits().handshake());
-            end(FarewellCode.SILENCE, "no session after " + loop.limits().handshake());
+            endForSilence("no session after " + loop.limits().handshake());
             return;
         }
         long left = silenceNanos() - (System.nanoTime() - heardAtNanos);
-        if (left <= 0) {
-            LOG.log(Level.WARNING, "closed the connection from " + remote() + ": nothing heard for two session leases");
-            end(FarewellCode.SILENCE, "nothing heard for two session leases");
+        if (isHeldBack) {
+            checkSilenceIn(silenceNanos());
+        } else if (left <= 0) {
+            endForSilence("nothing heard for two session leases");
         } else {
             checkSilenceIn(left);
         }
+    }
+
+    private void endForSilence(String reason) {
+        loop.warnOfClosing(channel, reason);
+        end(FarewellCode.SILENCE, reason);
     }
 
     private Object remote() {

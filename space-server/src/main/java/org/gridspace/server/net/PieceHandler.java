@@ -38,7 +38,7 @@ import org.gridspace.wire.WireWriter;
  * One connection for pieces, after its greeting. One request at a time is done, elsewhere; the next ones stay in the operating systems' buffers meanwhile, as they do while the client doesn't read. So a
  * connection holds one piece at most, and nothing while it's idle, as there may be thousands. Confined to the event loop.
  */
-final class PieceHandler extends ChannelInboundHandlerAdapter {
+final class PieceHandler extends ChannelInboundHandlerAdapter implements Backlogs.Holder {
     private static final Logger LOG = System.getLogger(PieceHandler.class.getName());
     private static final long SILENCE_SECONDS = 60;
 
@@ -115,10 +115,22 @@ final class PieceHandler extends ChannelInboundHandlerAdapter {
                 }
             }
             channel.config().setAutoRead(!busy && received.size() <= WireLimits.PIECE_FRAME_BYTES);
+            loop.backlogs().note(this);
         } catch (WireFormatException e) {
-            LOG.log(Level.WARNING, "closed the connection from " + channel.remoteAddress() + ": " + e.getMessage());
+            loop.warnOfClosing(channel, e.getMessage());
             end(FarewellCode.PROTOCOL, String.valueOf(e.getMessage()));
         }
+    }
+
+    @Override
+    public long heldBytes() {
+        return ended ? 0 : Backlogs.heldBy(channel, received);
+    }
+
+    @Override
+    public void drop(String reason) {
+        loop.warnOfClosing(channel, reason);
+        channel.close();
     }
 
     private void ask(PieceRequest request) {

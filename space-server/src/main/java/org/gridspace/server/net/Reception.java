@@ -37,7 +37,6 @@ final class Reception implements AutoCloseable {
     static final AttributeKey<Member> MEMBER = AttributeKey.valueOf("gridspace.member");
 
     private static final Logger LOG = System.getLogger(Reception.class.getName());
-    private static final int MOST_WAITING = 1024;
 
     private final Membership keys;
     private final Limits limits;
@@ -48,7 +47,7 @@ final class Reception implements AutoCloseable {
             1,
             30,
             TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MOST_WAITING),
+            new LinkedBlockingQueue<>(Limits.MOST_WAITING),
             new DefaultThreadFactory("gridspace-handshakes", true));
     /** The oldest first. */
     private final Set<Channel> waiting = new LinkedHashSet<>();
@@ -70,7 +69,7 @@ final class Reception implements AutoCloseable {
 
     /** Receives a new connection, and runs {@code enter} if a member is let in by it. */
     void receive(Channel channel, Runnable enter) {
-        if (waiting.size() >= MOST_WAITING) {
+        if (waiting.size() >= Limits.MOST_WAITING) {
             Channel oldest = waiting.iterator().next();
             waiting.remove(oldest);
             oldest.close();

@@ -10,6 +10,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -34,10 +35,14 @@ import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.FarewellCode;
 import org.gridspace.wire.FrameBuffer;
 import org.gridspace.wire.Place;
+import org.jspecify.annotations.Nullable;
 
 /** What the connections of one space share on their event loop. Confined to it. */
 final class SpaceLoop {
     private static final Logger LOG = System.getLogger(SpaceLoop.class.getName());
+
+    private static final int MOST_WARNINGS = 20;
+    private static final long WARNINGS_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Limits limits;
     private final UUID spaceId;
@@ -46,7 +51,13 @@ final class SpaceLoop {
     private final Doors doors;
     private final SpaceService service;
     private final Standing heard;
+    private final Backlogs backlogs;
     private final Set<FrameHandler> connections = new HashSet<>();
+    /** The oldest first. */
+    private final Set<FrameHandler> sessionless = new LinkedHashSet<>();
+
+    private long warningsSinceNanos = System.nanoTime();
+    private long warnings;
     private List<FrameHandler> dirty = new ArrayList<>();
     private final Set<PieceHandler> forPieces = new HashSet<>();
     private volatile List<Place> places = List.of();
@@ -75,18 +86,19 @@ final class SpaceLoop {
         this.doors = doors;
         this.heard = heard;
         this.here = new Place(GridNetwork.advertised(config.host()), port, true);
+        this.backlogs = new Backlogs(limits.heldBytes(), System::nanoTime);
+        boolean isAlone = InetAddress.getByName(config.host()).isLoopbackAddress();
         try {
             this.service = new SpaceService(
                     Engines.standard(polling),
                     replica -> make(log, replica, port),
                     SpaceClock::system,
                     this::in,
-                    new ToConnections());
+                    new ToConnections(),
+                    new Permits(name, doors.member(), isAlone));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        boolean isAlone = InetAddress.getByName(config.host()).isLoopbackAddress();
-        service.guardWith(new Permits(name, doors.member(), isAlone));
     }
 
     private CommandLog make(CommandLog.Maker log, CommandLog.Replica replica, int port) {
@@ -103,6 +115,10 @@ final class SpaceLoop {
 
     UUID spaceId() {
         return spaceId;
+    }
+
+    Backlogs backlogs() {
+        return backlogs;
     }
 
     Doors doors() {
@@ -126,13 +142,39 @@ final class SpaceLoop {
         return service;
     }
 
-    /** A connection is there; false if it is one too many. */
+    /** A connection is there; false if it is one too many. Those that never open a session can't keep others out: the oldest goes. */
     boolean entered(FrameHandler connection) {
-        return connections.size() + forPieces.size() < limits.connections() && connections.add(connection);
+        if (sessionless.size() >= Limits.MOST_WAITING) {
+            FrameHandler oldest = sessionless.iterator().next();
+            left(oldest);
+            oldest.drop("too many have no session");
+        }
+        return connections.size() + forPieces.size() < limits.connections()
+                && connections.add(connection)
+                && sessionless.add(connection);
+    }
+
+    void attached(FrameHandler connection) {
+        sessionless.remove(connection);
+    }
+
+    /** Says why a connection was closed, unless very many are. */
+    void warnOfClosing(Channel channel, @Nullable String reason) {
+        long now = System.nanoTime();
+        if (now - warningsSinceNanos > WARNINGS_NANOS) {
+            warningsSinceNanos = now;
+            warnings = 0;
+        }
+        if (++warnings <= MOST_WARNINGS) {
+            String more = warnings == MOST_WARNINGS ? "; further ones of this minute aren't named" : "";
+            LOG.log(Level.WARNING, "closed the connection from " + channel.remoteAddress() + ": " + reason + more);
+        }
     }
 
     void left(FrameHandler connection) {
         connections.remove(connection);
+        sessionless.remove(connection);
+        backlogs.forget(connection);
     }
 
     /** A connection turns out to be for pieces. */
@@ -142,6 +184,7 @@ final class SpaceLoop {
 
     void left(PieceHandler connection) {
         forPieces.remove(connection);
+        backlogs.forget(connection);
     }
 
     /** The other hosts that keep this space. From any thread. */

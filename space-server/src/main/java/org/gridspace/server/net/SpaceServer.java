@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SpaceServer implements AutoCloseable {
     private static final Logger LOG = System.getLogger(SpaceServer.class.getName());
+    private static final CommandLog.Maker IN_MEMORY = (replica, thread, port) -> new MemoryLog(replica);
     private static final int BACKLOG = 1024;
     private static final int LOW_WATER_BYTES = 256 << 10;
     private static final int HIGH_WATER_BYTES = 1 << 20;
@@ -94,8 +95,7 @@ public final class SpaceServer implements AutoCloseable {
 
     /** As {@link #start(SpaceServerConfig)}, and says how foreign transactions' managers are asked. */
     public static SpaceServer start(SpaceServerConfig config, Polling polling) throws IOException {
-        return start(
-                config, polling, (replica, thread, port) -> new MemoryLog(replica), Standing.UNHEARD, Keys.ofProcess());
+        return start(config, polling, IN_MEMORY, Standing.UNHEARD, Keys.ofProcess());
     }
 
     /**
@@ -111,8 +111,7 @@ public final class SpaceServer implements AutoCloseable {
 
     /** As {@link #start(SpaceServerConfig)}, as that member and not as this process's. */
     public static SpaceServer start(SpaceServerConfig config, Membership keys) throws IOException {
-        return start(
-                config, Polling.DEFAULT, (replica, thread, port) -> new MemoryLog(replica), Standing.UNHEARD, keys);
+        return start(config, Polling.DEFAULT, IN_MEMORY, Standing.UNHEARD, keys);
     }
 
     private static SpaceServer start(

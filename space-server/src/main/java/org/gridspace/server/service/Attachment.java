@@ -12,6 +12,7 @@ import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.FarewellCode;
@@ -20,6 +21,7 @@ import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.WireFormatException;
 import org.gridspace.wire.WireLimits;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection and the session that it acts for. A connection opens or attaches to exactly one session before anything else;
@@ -46,6 +48,9 @@ public final class Attachment {
     private long leaseMillis;
     private long renewedAtMillis;
     private int underWay;
+
+    /** Null without keys. */
+    private Quotas.@Nullable Quota quota;
     /** Those of its member when the session was opened: the connection ends when they change. */
     private Set<Right> rights = Set.of();
 
@@ -71,12 +76,23 @@ public final class Attachment {
             handleAllowed(request);
             return;
         }
+        if (state == State.NEW) {
+            quota = service.quotas().of(member);
+        }
+        if (quota != null) {
+            quota.asks(request);
+        }
         String denial = state == State.ATTACHED ? service.denialOf(request, session, member, rights) : null;
         if (denial == null) {
             handleAllowed(SessionNames.bound(member, request));
         } else {
             refuse(request.sequence(), Refusal.DENIED, denial);
         }
+    }
+
+    /** Whether its member asks too much at a time, or too fast: then no request is to be handed in before {@link ReplyPort#resume}. */
+    public boolean mustWait() {
+        return quota != null && state == State.ATTACHED && quota.holdsBack(port);
     }
 
     /** If this member's have, its client comes again and repeats what waits, which is judged anew. Until then it gets nothing. */
@@ -149,7 +165,7 @@ public final class Attachment {
         keepAlive();
         if (request instanceof Request.Acknowledge || request instanceof Request.AcknowledgeEvents) {
             underWay++; // what is answered later tells the client that this has arrived
-            service.submit(command, (outcome, now) -> underWay--);
+            service.submit(command, counted(command, (outcome, now) -> underWay--));
         } else {
             performIfThereIsRoom(request.sequence(), command);
         }
@@ -198,6 +214,9 @@ public final class Attachment {
 
     private void performIfThereIsRoom(long sequence, Command command) {
         String refusal = service.refusalOf(command);
+        if (refusal == null && quota != null) {
+            refusal = quota.refusalOf(command);
+        }
         if (refusal == null) {
             perform(sequence, command);
         } else {
@@ -210,27 +229,34 @@ public final class Attachment {
      * a command that renews it.
      */
     private void refuse(long sequence, Refusal reason, String detail) {
+        var renewal = new PlainCommand.RenewSession(session);
         service.submit(
-                new PlainCommand.RenewSession(session),
-                (outcome, now) -> answer(
-                        sequence,
-                        outcome instanceof Outcome.Refused ? outcome : new Outcome.Refused(reason, detail),
-                        now));
+                renewal,
+                counted(
+                        renewal,
+                        (outcome, now) -> answer(
+                                sequence,
+                                outcome instanceof Outcome.Refused ? outcome : new Outcome.Refused(reason, detail),
+                                now)));
+    }
+
+    private CommandLog.Receiver counted(Command command, CommandLog.Receiver receiver) {
+        return quota == null ? receiver : quota.whileUnderWay(command, receiver);
     }
 
     /** What only asks needs no log, unless something that was asked for earlier is on its way: it is to come before. */
     private void perform(long sequence, Command command) {
         if (underWay == 0 && service.isDurable() && isQuestion(command)) {
-            service.ask(command, (outcome, now) -> answer(sequence, outcome, now));
+            service.ask(command, counted(command, (outcome, now) -> answer(sequence, outcome, now)));
             return;
         }
         underWay++;
         long bytes = service.submitted(command);
-        service.submit(command, (outcome, now) -> {
+        service.submit(command, counted(command, (outcome, now) -> {
             underWay--;
             service.applied(bytes);
             answer(sequence, outcome, now);
-        });
+        }));
     }
 
     private static boolean isQuestion(Command command) {
@@ -255,6 +281,7 @@ public final class Attachment {
     public void disconnected() {
         State was = state;
         state = State.OVER;
+        service.quotas().forget(port);
         if (was == State.ATTACHED) {
             service.detach(session, attachment, this);
         }
@@ -311,8 +338,13 @@ public final class Attachment {
     }
 
     private void open(long sequence, Command command) {
+        String refusal = quota == null ? null : quota.refusalOf(command);
+        if (refusal != null) {
+            port.send(new Reply.Refused(sequence, Refusal.LIMIT, refusal));
+            return;
+        }
         state = State.OPENING;
-        service.submit(command, (outcome, now) -> {
+        service.submit(command, counted(command, (outcome, now) -> {
             if (state != State.OPENING) {
                 openedTooLate(outcome);
             } else if (outcome instanceof Outcome.SessionOpened opened) {
@@ -333,7 +365,7 @@ public final class Attachment {
                 state = State.NEW;
                 port.send(Replies.of(sequence, outcome, now));
             }
-        });
+        }));
     }
 
     /** The connection ended while its session was being opened. */

@@ -14,6 +14,9 @@ public interface ReplyPort {
     /** The connection acts for a session from here on. */
     default void attached() {}
 
+    /** The connection may hand in requests again, after {@link Attachment#mustWait}. Unlike the other methods, this one calls back. */
+    default void resume() {}
+
     /** The newest version of the protocol that the client speaks. */
     default int newestVersion() {
         return WireLimits.VERSION;

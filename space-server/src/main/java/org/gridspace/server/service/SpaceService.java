@@ -76,7 +76,8 @@ public final class SpaceService {
     private @Nullable Consumer<Completions.Adoption> adopter;
     private final List<Completions.Event> toldWhileAttaching = new ArrayList<>();
     private boolean attaching;
-    private Permits permits = new Permits("", null, false);
+    private final Permits permits;
+    private Quotas quotas;
 
     /**
      * A service for an empty space.
@@ -93,7 +94,18 @@ public final class SpaceService {
             LongFunction<SpaceClock> clocks,
             Alarm alarm,
             Standing standing) {
-        this(engines, log, clocks, alarm, standing, HeapRoom.ofThisProcess());
+        this(engines, log, clocks, alarm, standing, Permits.withoutKeys());
+    }
+
+    /** The same for members, of whom {@code permits} say what they may do. */
+    public SpaceService(
+            Engines engines,
+            Function<CommandLog.Replica, CommandLog> log,
+            LongFunction<SpaceClock> clocks,
+            Alarm alarm,
+            Standing standing,
+            Permits permits) {
+        this(engines, log, clocks, alarm, standing, permits, HeapRoom.ofThisProcess());
     }
 
     SpaceService(
@@ -102,7 +114,9 @@ public final class SpaceService {
             LongFunction<SpaceClock> clocks,
             Alarm alarm,
             Standing standing,
+            Permits permits,
             HeapRoom room) {
+        this.permits = permits;
         this.admission = new Admission(room);
         this.onlookers = new Onlookers(alarm, this::nowMillis, room);
         this.engines = engines;
@@ -112,6 +126,7 @@ public final class SpaceService {
         this.clock = clocks.apply(engine.nowMillis());
         this.alarm = alarm;
         this.standing = standing;
+        this.quotas = new Quotas(permits, occupancy, alarm, this::nowMillis);
         this.log = log.apply(new Driven());
         onlookers.keptIn(this.log);
         onlookers.begin(engine);
@@ -122,10 +137,9 @@ public final class SpaceService {
         log.start();
     }
 
-    /** From now on these say what members may do; before {@link #start}. */
-    public void guardWith(Permits ofThisSpace) {
-        permits = ofThisSpace;
-        permits.follow(engine.access());
+    /** How much members have in this term. */
+    Quotas quotas() {
+        return quotas;
     }
 
     /** What members may do. From any thread. */
@@ -133,11 +147,7 @@ public final class SpaceService {
         return permits;
     }
 
-    /**
-     * Why a member may not ask that; null if it may. What is done already is answered as before, whatever has become of its rights since.
-     *
-     * @param session 0 for none yet
-     */
+    /** Why a member may not ask that; null if it may. What is done already is answered as before, whatever has become of its rights since. */
     @Nullable
     String denialOf(Request request, long session, Member member, Set<Right> rights) {
         // A scoped session has numbers of its own for types, and nothing but its task's job.
@@ -347,6 +357,7 @@ public final class SpaceService {
     private void begin() {
         leads = true;
         admission.forget();
+        quotas = new Quotas(permits, occupancy, alarm, this::nowMillis);
         clock = clocks.apply(engine.nowMillis());
         long mine = ++leadership;
         submit(new ServiceCommand.BeginTerm(engine.secret()), (outcome, now) -> {
@@ -370,6 +381,7 @@ public final class SpaceService {
         tickIsOnItsWay = false;
         disarm();
         attached.clear();
+        quotas.end();
         if (open) {
             open = false;
             standing.closed();
@@ -388,6 +400,7 @@ public final class SpaceService {
             attached.values().forEach(Attachment::tellVersion);
         }
         if (command instanceof ServiceCommand.SetAccess && permits.follow(engine.access())) {
+            quotas.limitsChanged();
             alarm.in(0, () -> List.copyOf(attached.values()).forEach(Attachment::rightsChanged));
         }
         if (!leads) {

@@ -6,6 +6,12 @@ final class Weight {
     long entries;
     /** By whatever else stays: waits, registrations, locks and their kind. */
     long others;
+    /** How many entries it brings. */
+    int count;
+
+    /** Whether it may have to wait. */
+    boolean blocks;
+
     /** The transaction under which it writes, 0 for none. */
     long transaction;
 }

@@ -25,6 +25,8 @@ final class Weights implements Families.All<Weight, Weight> {
     Weight of(Command command, Weight sum) {
         sum.entries = 0;
         sum.others = 0;
+        sum.count = 0;
+        sum.blocks = false;
         sum.transaction = 0;
         return command instanceof Command.OfSession asked ? asked.request().accept(all, sum) : sum;
     }
@@ -33,6 +35,7 @@ final class Weights implements Families.All<Weight, Weight> {
         for (int i = 0; i < entries.size(); i++) {
             sum.entries += bytes(entries.get(i));
         }
+        sum.count = entries.size();
         sum.transaction = transaction;
         return sum;
     }
@@ -44,6 +47,11 @@ final class Weights implements Families.All<Weight, Weight> {
     private static Weight other(Weight sum, long bytes) {
         sum.others = OTHER_BYTES + bytes;
         return sum;
+    }
+
+    private static Weight blocking(Weight sum, long bytes) {
+        sum.blocks = true;
+        return other(sum, bytes);
     }
 
     private static long bytes(List<Template> templates) {
@@ -67,6 +75,7 @@ final class Weights implements Families.All<Weight, Weight> {
     @Override
     public Weight write(Request.Write request, Weight sum) {
         sum.entries = bytes(request.entry());
+        sum.count = 1;
         sum.transaction = request.transaction();
         return sum;
     }
@@ -78,12 +87,12 @@ final class Weights implements Families.All<Weight, Weight> {
 
     @Override
     public Weight match(Request.Match request, Weight sum) {
-        return request.timeoutMillis() == 0 ? sum : other(sum, bytes(request.template()));
+        return request.timeoutMillis() == 0 ? sum : blocking(sum, bytes(request.template()));
     }
 
     @Override
     public Weight takeBatch(Request.TakeBatch request, Weight sum) {
-        return request.timeoutMillis() == 0 ? sum : other(sum, bytes(request.templates()));
+        return request.timeoutMillis() == 0 ? sum : blocking(sum, bytes(request.templates()));
     }
 
     // ----- leases
@@ -168,7 +177,7 @@ final class Weights implements Families.All<Weight, Weight> {
 
     @Override
     public Weight acquireLock(Request.AcquireLock request, Weight sum) {
-        return other(sum, 0);
+        return request.timeoutMillis() == 0 ? other(sum, 0) : blocking(sum, 0);
     }
 
     @Override

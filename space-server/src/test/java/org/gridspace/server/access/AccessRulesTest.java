@@ -45,10 +45,35 @@ class AccessRulesTest {
                 "ada read wirte take render | 'wirte' is no right",
                 "ada read | where may ada do that",
                 "role boss read * | 'boss' is no role",
+                "ada read entires=5 * | 'entires=5' is no limit",
+                "ada read entries=-5 * | '-5' is no amount of entries",
+                "ada read entries = 5 * | limits stand before the spaces",
+                "ada read render entries=5 | limits stand before the spaces",
+                "ada read rate=0 * | take the rights away instead",
+                "ada read rate=1 rate=2 * | 'rate' is given twice",
+                "in all read * | 'in all' has limits only",
+                "ada entries=5 * | no line in it allows anything",
                 "\"# nothing\" | no line in it allows anything"
             })
     void parse_aMistake_namesIt(String text, String message) {
         assertThatThrownBy(() -> AccessRules.parse(text)).hasMessageContaining(message);
+    }
+
+    @Test
+    void most_severalLines_isTheMembersOwnElseTheMostGenerousOfItsRoles() {
+        AccessRules rules = AccessRules.parse("""
+                role user   read entries=10k bytes=64MB rate=5 *
+                role worker entries=20 bytes=1g blocked=none *
+                ada         Entries=7 render
+                In All      entries=2m render
+                """);
+        assertThat(rules.most(Limit.ENTRIES, ADA, "render")).isEqualTo(7);
+        assertThat(rules.most(Limit.ENTRIES, ADA, "other")).isEqualTo(10_000);
+        assertThat(rules.most(Limit.BYTES, ADA, "render")).isEqualTo(1 << 30);
+        assertThat(rules.most(Limit.BLOCKED, ADA, "render")).isEqualTo(Limit.NONE);
+        assertThat(rules.most(Limit.REGISTRATIONS, ADA, "render")).isEqualTo(25_000);
+        assertThat(rules.mostInAll(Limit.ENTRIES, "render")).isEqualTo(2_000_000);
+        assertThat(rules.mostInAll(Limit.ENTRIES, "other")).isEqualTo(Limit.NONE);
     }
 
     @Test

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -26,8 +25,6 @@ import org.gridspace.client.SpaceLocks;
 import org.gridspace.client.SpaceTransactions;
 import org.gridspace.client.piece.PieceOutput;
 import org.gridspace.client.piece.StoredBytes;
-import org.gridspace.client.session.Machine;
-import org.gridspace.client.session.Routes;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.ResultEntry;
@@ -35,9 +32,6 @@ import org.gridspace.job.TaskEntry;
 import org.gridspace.keys.Membership;
 import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
-import org.gridspace.server.net.Limits;
-import org.gridspace.server.net.SpaceServer;
-import org.gridspace.server.net.SpaceServerConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,10 +46,7 @@ class RightsTest {
     @TempDir
     private Path folder;
 
-    private final UUID id = UUID.randomUUID();
-    private final List<AutoCloseable> open = new ArrayList<>();
-    private KeyedGrid grid;
-    private SpaceServer server;
+    private KeyedSpace keyed;
     private SpaceClient admin;
     private Membership ada;
 
@@ -65,35 +56,14 @@ class RightsTest {
     }
 
     private void start(String host) throws Exception {
-        grid = new KeyedGrid(folder);
-        server = SpaceServer.start(new SpaceServerConfig("render", host, 0, id, Limits.standard()), grid.admin());
-        ada = grid.member("ada", Role.USER);
-        admin = connect(grid.admin());
+        keyed = new KeyedSpace(folder, host);
+        ada = keyed.grid().member("ada", Role.USER);
+        admin = keyed.admin();
     }
 
     @AfterEach
     void stop() throws Exception {
-        for (AutoCloseable each : open) {
-            each.close();
-        }
-        server.close();
-        Routes.notSimulated(id);
-    }
-
-    private void become(Membership member) {
-        Routes.simulate(id, new Machine() {
-            @Override
-            public Membership keys() {
-                return member;
-            }
-        });
-    }
-
-    private SpaceClient connect(Membership member) throws IOException {
-        become(member);
-        SpaceClient client = SpaceClient.connect(server.address());
-        open.add(client);
-        return client;
+        keyed.close();
     }
 
     private void allowAllBut(Right missing) throws Exception {
@@ -150,11 +120,11 @@ class RightsTest {
     @Test
     void eachRight_takenAwayAlone_failsExactlyWhatNeedsIt() throws Exception {
         start("127.0.0.2");
-        become(ada);
+        keyed.become(ada);
         for (Right missing : Right.values()) {
             for (Map.Entry<String, Deed> deed : deeds().entrySet()) {
                 allowAllBut(missing);
-                var space = new RemoteSpace(server.address());
+                var space = new RemoteSpace(keyed.address());
                 if (List.of(deed.getKey().split(" ")).contains(missing.toString())) {
                     assertThatThrownBy(() -> deed.getValue().on(space), "%s without %s", deed.getKey(), missing)
                             .hasMessageContaining("ada (user) lacks the right '" + missing + "' in the space render");
@@ -169,7 +139,7 @@ class RightsTest {
     @Test
     void take_thatWaitsWhenItsRightGoes_isRefusedAndGetsNothing() throws Exception {
         start("127.0.0.2");
-        SpaceClient client = connect(ada);
+        SpaceClient client = keyed.connect(ada);
         var waiting = client.take(ANY, LONG).future();
         client.census().get(2, MINUTES);
         allowAllBut(Right.TAKE);
@@ -181,20 +151,20 @@ class RightsTest {
     @Test
     void member_revokedWhileItWaits_getsNothingMore() throws Exception {
         start("127.0.0.2");
-        SpaceClient client = connect(ada);
+        SpaceClient client = keyed.connect(ada);
         var waiting = client.take(ANY, LONG).future();
         client.census().get(2, MINUTES);
-        grid.authority().revoke("ada");
+        keyed.grid().authority().revoke("ada");
         assertThatThrownBy(() -> waiting.get(2, MINUTES)).hasMessageContaining("ada is revoked");
-        assertThatThrownBy(() -> connect(ada).census().get(2, MINUTES)).hasMessageContaining("ada is revoked");
+        assertThatThrownBy(() -> keyed.connect(ada).census().get(2, MINUTES)).hasMessageContaining("ada is revoked");
     }
 
     @Test
     void threads_thatReadAndWriteOneConnectionAtOnce_allGetTheirAnswers() throws Exception {
         start("127.0.0.2");
-        become(ada);
-        var space = new RemoteSpace(server.address());
-        open.add(space.client());
+        keyed.become(ada);
+        var space = new RemoteSpace(keyed.address());
+        keyed.closing(space.client());
         Callable<Integer> thread = () -> {
             int taken = 0;
             for (int i = 0; i < 1_000; i++) {
@@ -204,7 +174,7 @@ class RightsTest {
             return taken;
         };
         var threads = Executors.newFixedThreadPool(8);
-        open.add(threads::shutdownNow);
+        keyed.closing(threads::shutdownNow);
         for (var each : threads.invokeAll(Collections.nCopies(8, thread), 4, MINUTES)) {
             assertThat(each.get()).isEqualTo(1_000);
         }
@@ -213,7 +183,7 @@ class RightsTest {
     @Test
     void client_withoutKeys_isToldToJoin() throws Exception {
         start("127.0.0.1");
-        assertThatThrownBy(() -> connect(null).census().get(2, MINUTES))
+        assertThatThrownBy(() -> keyed.connect(null).census().get(2, MINUTES))
                 .hasMessageContaining("gridspace join HOST TOKEN");
     }
 
@@ -221,7 +191,7 @@ class RightsTest {
     @ValueSource(strings = {"127.0.0.1", "127.0.0.2"})
     void largeThings_bothWays_arriveWholeAndNeedTheirRights(String host) throws Exception {
         start(host);
-        SpaceClient client = connect(ada);
+        SpaceClient client = keyed.connect(ada);
         var bytes = new byte[6 << 20];
         new Random(1).nextBytes(bytes);
         var task = new TaskEntry();

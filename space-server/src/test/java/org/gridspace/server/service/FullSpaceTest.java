@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.server.access.Permits;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.MemoryLog;
@@ -43,6 +44,7 @@ class FullSpaceTest {
             last -> new SpaceClock(last, 1_000_000, () -> 0),
             (delay, task) -> () -> {},
             Standing.UNHEARD,
+            Permits.withoutKeys(),
             new HeapRoom(heap));
     private final List<Reply> replies = new ArrayList<>();
     private Attachment client;

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.entry.EntryType;
+import org.gridspace.server.access.Permits;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
@@ -49,6 +50,7 @@ class ServiceTermTest {
                     standing.add("closed");
                 }
             },
+            Permits.withoutKeys(),
             new HeapRoom(heap));
 
     /** A task of the timer. */

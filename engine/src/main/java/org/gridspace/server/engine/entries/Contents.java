@@ -93,6 +93,13 @@ public final class Contents {
         deadlines.note(id, expiresAtMillis);
     }
 
+    /** Counts those of some entries to a party that are still there. */
+    public void countTo(long party, long[] ids) {
+        for (long id : ids) {
+            table.countTo(party, id);
+        }
+    }
+
     public void renew(long id, long expiresAtMillis) {
         long before = table.expiresAtMillis(id);
         table.setExpiry(id, expiresAtMillis);

@@ -24,7 +24,8 @@ public final class EntryTable implements Deadlines.Owner {
 
     private static final int ID = 0; // 0 marks a free row: numbers begin at 1
     private static final int EXPIRY = 1; // in a free row the next free one
-    private static final int KIND = 2; // the type's number, then 8 bits of shelf
+    private static final int KIND = 2; // 24 bits of party's place, the type's number, 8 bits of shelf
+    private static final int PARTY_SHIFT = 40;
     private static final int WIDTH = 3;
     private static final int NO_ROW = -1;
 
@@ -38,6 +39,7 @@ public final class EntryTable implements Deadlines.Owner {
     private static final int SMALLEST = 64;
     private static final long GOLDEN = 0x9e3779b97f4a7c15L;
 
+    private final Parties parties = new Parties();
     private long[][] pages = {};
     private byte[] @Nullable [][] fieldPages = {};
     private int used;
@@ -59,8 +61,15 @@ public final class EntryTable implements Deadlines.Owner {
      * @param fieldPages the fields
      * @param used how many rows have been used
      * @param size how many entries there are
+     * @param parties their numbers by their places
      */
-    public record Frozen(long[][] pages, byte[] @Nullable [][] fieldPages, int used, int size) {
+    public record Frozen(long[][] pages, byte[] @Nullable [][] fieldPages, int used, int size, long[] parties) {
+
+        /** To whom an entry is counted; 0 for nobody. */
+        public long party(int row) {
+            return parties[(int) (pages[row >>> PAGE_BITS][at(row) + KIND] >>> PARTY_SHIFT)];
+        }
+
         public long id(int row) {
             return pages[row >>> PAGE_BITS][at(row) + ID];
         }
@@ -110,11 +119,13 @@ public final class EntryTable implements Deadlines.Owner {
         if (place < 0) {
             throw missing(id);
         }
-        fieldBytes -= fields(id).length;
+        int bytes = fields(id).length;
+        fieldBytes -= bytes;
         int row = (int) places[place] - 1;
         long[] page = own(row);
         int at = at(row);
         mortal -= page[at + EXPIRY] == SpaceTime.NEVER ? 0 : 1;
+        parties.remove((int) (page[at + KIND] >>> PARTY_SHIFT), bytes);
         close(place);
         page[at + ID] = 0;
         page[at + EXPIRY] = firstFree;
@@ -127,6 +138,19 @@ public final class EntryTable implements Deadlines.Owner {
             }
             resize(capacity / 2);
         }
+    }
+
+    /** Counts an entry to a party, if it's still there and is counted to nobody. Nothing happens for party 0. */
+    public void countTo(long party, long id) {
+        int row = party == 0 ? NO_ROW : row(id);
+        if (row >= 0 && get(row, KIND) >>> PARTY_SHIFT == 0) {
+            own(row)[at(row) + KIND] |= (long) parties.add(party, fields(id).length) << PARTY_SHIFT;
+        }
+    }
+
+    /** How much is counted to whom. */
+    public Parties parties() {
+        return parties;
     }
 
     /** Looks at where an entry would like to stand; the answer means nothing. */
@@ -207,7 +231,7 @@ public final class EntryTable implements Deadlines.Owner {
     public Frozen freeze() {
         shared = new boolean[pages.length];
         Arrays.fill(shared, true);
-        return new Frozen(pages.clone(), fieldPages.clone(), used, size);
+        return new Frozen(pages.clone(), fieldPages.clone(), used, size, parties.freeze());
     }
 
     /** The page of a row, to be changed. */

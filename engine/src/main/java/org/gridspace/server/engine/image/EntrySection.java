@@ -2,6 +2,7 @@ package org.gridspace.server.engine.image;
 
 import it.unimi.dsi.fastutil.longs.LongArrays;
 import java.io.IOException;
+import java.util.Arrays;
 import org.gridspace.server.bytes.BlockWriter;
 import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.bytes.ByteSource;
@@ -13,10 +14,52 @@ import org.gridspace.server.engine.work.SpaceState;
 
 /** The entries by their numbers. */
 final class EntrySection implements ImageSection {
+    private static final int LONGEST_RUN = 4096;
+
     private final EntryTable.Frozen table;
 
     EntrySection(SpaceState state) {
         table = state.contents().table().freeze();
+    }
+
+    /** From version 3 on: to whom entries are counted. An item is one party's entries that follow one another. */
+    void writeParties(BlockWriter out) throws IOException {
+        out.begin(Kinds.PARTIES);
+        long[] rows = table.parties().length == 1 ? new long[0] : rowsInOrder();
+        int to;
+        for (int from = 0; from < rows.length; from = to) {
+            long party = table.party((int) rows[from]);
+            to = from + 1;
+            while (to < rows.length && to - from < LONGEST_RUN && table.party((int) rows[to]) == party) {
+                to++;
+            }
+            if (party != 0) {
+                writeRun(party, Arrays.copyOfRange(rows, from, to), out.sink());
+                out.endItem();
+            }
+        }
+    }
+
+    private void writeRun(long party, long[] rows, ByteSink sink) {
+        sink.number(party);
+        sink.number(rows.length);
+        long last = 0;
+        for (long row : rows) {
+            long id = table.id((int) row);
+            sink.number(id - last);
+            last = id;
+        }
+    }
+
+    static void readParty(ByteSource source, Restoration to) throws MalformedBytesException {
+        EntryTable table = to.state().contents().table();
+        long party = source.number();
+        long id = 0;
+        for (int left = source.count(1, "entries"); left > 0; left--) {
+            id += source.number();
+            Restoration.require(table.contains(id), "an entry of a party isn't there", source);
+            table.countTo(party, id);
+        }
     }
 
     @Override

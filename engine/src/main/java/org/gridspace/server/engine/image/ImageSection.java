@@ -28,6 +28,7 @@ interface ImageSection {
         static final int HEAPS = 15;
         static final int TALLIES = 16;
         static final int ACCESS = 17;
+        static final int PARTIES = 18;
 
         private Kinds() {}
     }

@@ -51,7 +51,8 @@ final class Restoration {
             Map.entry(ImageSection.Kinds.REPEATED, WaitSection::readRepeated),
             Map.entry(ImageSection.Kinds.HEAPS, HeapItems::read),
             Map.entry(ImageSection.Kinds.TALLIES, TallySection::read),
-            Map.entry(ImageSection.Kinds.ACCESS, AccessSection::read));
+            Map.entry(ImageSection.Kinds.ACCESS, AccessSection::read),
+            Map.entry(ImageSection.Kinds.PARTIES, EntrySection::readParty));
 
     Restoration(SpaceState state) {
         this.state = state;

@@ -33,6 +33,7 @@ public final class SpaceImage {
         var scopes = new ScopeSection(state);
         var grants = new GrantSection(state);
         var waits = new WaitSection(state);
+        var entries = new EntrySection(state);
         return new SpaceImage(
                 state.turn().level(),
                 List.of(
@@ -47,12 +48,13 @@ public final class SpaceImage {
                         grants::writeMatchSets,
                         sessions::writeEvents,
                         waits,
-                        new EntrySection(state),
+                        entries,
                         new LockSection(state),
                         waits::writeRepeated,
                         new HeapSection(state),
                         new TallySection(state),
-                        new AccessSection(state)));
+                        new AccessSection(state),
+                        entries::writeParties));
     }
 
     /** Writes the state in the version that is the space's level; the stream is neither flushed nor closed. */

@@ -1,5 +1,6 @@
 package org.gridspace.server.engine.session;
 
+import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import java.util.Arrays;
@@ -20,6 +21,7 @@ public final class Grants<G extends Grant> implements Deadlines.Owner {
     private final Long2ObjectOpenHashMap<G> all = new Long2ObjectOpenHashMap<>();
     private final Map<Object, LongRBTreeSet> byOwner = new HashMap<>(); // by session, and by transaction
     private final Deadlines deadlines = new Deadlines(this);
+    private final Long2IntOpenHashMap byParty = new Long2IntOpenHashMap();
     private long lastId;
     private long templateBytes;
     private int mortal;
@@ -56,6 +58,7 @@ public final class Grants<G extends Grant> implements Deadlines.Owner {
         mortal += grant.endsAtMillis() == SpaceTime.NEVER ? 0 : 1;
         deadlines.note(grant.id(), grant.endsAtMillis());
         own(grant.session(), grant);
+        count(grant, 1);
         Transaction transaction = grant.transaction();
         if (transaction != null) {
             own(transaction, grant);
@@ -67,6 +70,7 @@ public final class Grants<G extends Grant> implements Deadlines.Owner {
         templateBytes -= grant.templateBytes();
         mortal -= grant.endsAtMillis() == SpaceTime.NEVER ? 0 : 1;
         disown(grant.session(), grant);
+        count(grant, -1);
         Transaction transaction = grant.transaction();
         if (transaction != null) {
             disown(transaction, grant);
@@ -76,7 +80,9 @@ public final class Grants<G extends Grant> implements Deadlines.Owner {
     /** Makes it another session's. */
     public void pass(G grant, Session heir) {
         disown(grant.session(), grant);
+        count(grant, -1);
         grant.passTo(heir);
+        count(grant, 1);
         own(heir, grant);
         endAt(grant, grant.expiresAtMillis(), SpaceTime.NEVER);
     }
@@ -146,6 +152,18 @@ public final class Grants<G extends Grant> implements Deadlines.Owner {
     @Override
     public int mortals() {
         return mortal;
+    }
+
+    /** How many a party has. */
+    public int ofParty(long party) {
+        return byParty.get(party);
+    }
+
+    private void count(G grant, int more) {
+        long party = grant.session().id().party();
+        if (byParty.addTo(party, more) == -more) {
+            byParty.remove(party);
+        }
     }
 
     private void own(Object owner, G grant) {

@@ -5,6 +5,7 @@ import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.Effect;
 import org.gridspace.server.engine.command.Level;
 import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.entries.Parties;
 
 /** The command being applied: its moment and where the outcomes of others go. */
 public final class Turn {
@@ -59,5 +60,10 @@ public final class Turn {
 
     public void toDo(Effect effect) {
         completions.toDo(effect);
+    }
+
+    /** To whom a session's entries are counted; 0 for nobody. */
+    public long partyOf(Session session) {
+        return level() < Parties.KEPT_SINCE ? 0 : session.id().party();
     }
 }

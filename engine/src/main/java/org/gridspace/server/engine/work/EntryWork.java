@@ -50,6 +50,7 @@ final class EntryWork implements Families.Entries<Session, Outcome> {
         long id = contents.insert(request.entry(), turn.nowMillis());
         long expiresAt = contents.table().expiresAtMillis(id);
         endings.written(LongLists.singleton(id), transaction);
+        contents.table().countTo(turn.partyOf(session), id);
         return new Outcome.Written(id, expiresAt);
     }
 
@@ -73,6 +74,7 @@ final class EntryWork implements Families.Entries<Session, Outcome> {
             expiries[i] = contents.table().expiresAtMillis(ids[i]);
         }
         endings.written(LongArrayList.wrap(ids), transaction);
+        contents.countTo(turn.partyOf(session), ids);
         return new Outcome.WrittenBatch(ids, expiries);
     }
 

@@ -32,10 +32,9 @@ public final class HeldTakes {
             return;
         }
         for (Session.Unacknowledged take : session.unacknowledgedTakes()) {
-            FoundEntry entry = take.entry();
-            long id = entry.entryId();
+            long id = take.entry().entryId();
             if (take.expiresAtMillis() > turn.nowMillis() && !contents.table().contains(id)) {
-                contents.insert(id, entry.typeId(), entry.fields(), take.expiresAtMillis());
+                putBack(take, session);
                 contents.lock(id).takenBy(session.unconfirmed());
                 contents.held().add(id);
                 session.unconfirmed().hold(id);
@@ -74,19 +73,25 @@ public final class HeldTakes {
     LongRBTreeSet restore(Session session) {
         var back = new LongRBTreeSet();
         for (Session.Unacknowledged take : session.unacknowledgedTakes()) {
-            FoundEntry entry = take.entry();
-            long id = entry.entryId();
+            long id = take.entry().entryId();
             if (session.unconfirmed().release(id)) {
                 contents.lock(id).takenBy(null);
                 contents.tidyLock(id);
                 contents.unshelve(id);
                 back.add(id);
             } else if (take.expiresAtMillis() > turn.nowMillis()) {
-                contents.insert(id, entry.typeId(), entry.fields(), take.expiresAtMillis());
+                putBack(take, session);
                 back.add(id);
             }
         }
         return back;
+    }
+
+    /** Who wrote it isn't known any more: it counts to who took it. */
+    private void putBack(Session.Unacknowledged take, Session session) {
+        FoundEntry entry = take.entry();
+        contents.insert(entry.entryId(), entry.typeId(), entry.fields(), take.expiresAtMillis());
+        contents.table().countTo(turn.partyOf(session), entry.entryId());
     }
 
     private void remove(long id) {

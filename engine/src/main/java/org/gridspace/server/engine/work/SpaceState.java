@@ -62,7 +62,7 @@ public final class SpaceState {
                 takes,
                 turn);
         checks = new Checks(types, hash, limits, turn::level);
-        transactionWork = new TransactionWork(transactions, sessions, endings, checks, turn, polling);
+        transactionWork = new TransactionWork(contents, transactions, sessions, endings, checks, turn, polling);
     }
 
     /** The command that is being applied. */

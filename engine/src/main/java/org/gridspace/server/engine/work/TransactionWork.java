@@ -6,6 +6,7 @@ import static org.gridspace.server.engine.entries.Checks.unknownTransaction;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.entries.Checks;
+import org.gridspace.server.engine.entries.Contents;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Sessions;
 import org.gridspace.server.engine.session.Transaction;
@@ -17,6 +18,7 @@ import org.gridspace.wire.Request;
 
 /** What is done about transactions as a whole: to whom which command goes. */
 public final class TransactionWork implements Families.Transactions<Session, Outcome> {
+    private final Contents contents;
     private final Transactions transactions;
     private final Endings endings;
     private final Checks checks;
@@ -25,7 +27,14 @@ public final class TransactionWork implements Families.Transactions<Session, Out
     private final Coordination coordination;
 
     TransactionWork(
-            Transactions transactions, Sessions sessions, Endings endings, Checks checks, Turn turn, Polling polling) {
+            Contents contents,
+            Transactions transactions,
+            Sessions sessions,
+            Endings endings,
+            Checks checks,
+            Turn turn,
+            Polling polling) {
+        this.contents = contents;
         this.transactions = transactions;
         this.endings = endings;
         this.checks = checks;
@@ -65,9 +74,12 @@ public final class TransactionWork implements Families.Transactions<Session, Out
         if (transaction == null) {
             return unknownTransaction(request.transaction());
         }
-        return transaction.course() == null
-                ? new Outcome.Committed(endings.commit(transaction, request.lastWrites()))
-                : refused(Refusal.BAD_REQUEST, "not alone this session's to commit");
+        if (transaction.course() != null) {
+            return refused(Refusal.BAD_REQUEST, "not alone this session's to commit");
+        }
+        long[] written = endings.commit(transaction, request.lastWrites());
+        contents.countTo(turn.partyOf(session), written);
+        return new Outcome.Committed(written);
     }
 
     @Override

@@ -1,0 +1,80 @@
+package org.gridspace.viewer.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import javax.net.ssl.HttpsURLConnection;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.MemberSocket;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.NotAdmitted;
+
+/**
+ * What logs one browser in at a console, as the member that has asked for it. Immutable.
+ *
+ * @param console who runs that
+ * @param fingerprint the SHA-256 of its certificate, as browsers show it
+ */
+public record ConsoleLink(URI link, Member console, String fingerprint) {
+    static final String ROUTE = "/api/link";
+
+    private static final int MOST_BYTES = 4096;
+
+    /**
+     * Asks a console.
+     *
+     * @param place {@code https://HOST:PORT}
+     * @throws NotAdmitted if either side doesn't accept the other
+     */
+    public static ConsoleLink from(URI place, Membership keys) throws IOException {
+        var asked = (HttpsURLConnection) place.resolve(ROUTE).toURL().openConnection(Proxy.NO_PROXY);
+        try {
+            asked.setSSLSocketFactory(keys.context().getSocketFactory());
+            asked.setHostnameVerifier((host, session) -> true); // members are known by their certificates alone
+            asked.setInstanceFollowRedirects(false);
+            asked.setConnectTimeout(MemberSocket.HANDSHAKE_MILLIS);
+            asked.setReadTimeout(MemberSocket.HANDSHAKE_MILLIS);
+            asked.setRequestProperty("Content-Type", "application/json");
+            asked.setDoOutput(true);
+            asked.connect();
+            var shown = (X509Certificate) asked.getServerCertificates()[0];
+            Member console = keys.admit(shown);
+            asked.getOutputStream().write("{}".getBytes(UTF_8));
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(shown.getEncoded());
+            return new ConsoleLink(link(asked), console, HexFormat.of().formatHex(hash));
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException("its answer can't be read", e);
+        } finally {
+            asked.disconnect();
+        }
+    }
+
+    private static URI link(HttpsURLConnection asked) throws IOException {
+        boolean isGiven = asked.getResponseCode() == HttpURLConnection.HTTP_OK;
+        InputStream in = isGiven ? asked.getInputStream() : asked.getErrorStream();
+        JsonNode answer = Api.JSON.readTree(in == null ? new byte[0] : in.readNBytes(MOST_BYTES));
+        if (!isGiven) {
+            throw new NotAdmitted(
+                    answer.path("problem").asText("the console refuses").replaceAll("\\p{Cntrl}", " "));
+        }
+        return URI.create(answer.path("link").asText());
+    }
+
+    /** What its user should know. */
+    public String advice() {
+        String once = "the link is good once, for " + Gate.LINK.toMinutes() + " minutes, at the console of " + console;
+        return "https".equals(link.getScheme())
+                ? once + ". A browser warns of its certificate: go on if that has the SHA-256 fingerprint "
+                        + fingerprint
+                : once;
+    }
+}

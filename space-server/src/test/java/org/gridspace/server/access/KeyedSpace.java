@@ -1,0 +1,70 @@
+package org.gridspace.server.access;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.gridspace.client.SpaceAddress;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.session.Machine;
+import org.gridspace.client.session.Routes;
+import org.gridspace.keys.Membership;
+import org.gridspace.server.net.Limits;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.server.net.SpaceServerConfig;
+
+/** A space {@code render} with keys, and clients of it that are different members in one process. */
+final class KeyedSpace {
+    private final UUID id = UUID.randomUUID();
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private final KeyedGrid grid;
+    private final SpaceServer server;
+    private final SpaceClient admin;
+
+    KeyedSpace(Path folder, String host) throws IOException {
+        grid = new KeyedGrid(folder);
+        server = SpaceServer.start(new SpaceServerConfig("render", host, 0, id, Limits.standard()), grid.admin());
+        admin = connect(grid.admin());
+    }
+
+    KeyedGrid grid() {
+        return grid;
+    }
+
+    SpaceAddress address() {
+        return server.address();
+    }
+
+    SpaceClient admin() {
+        return admin;
+    }
+
+    /** Sessions that are opened from now on are that member's. */
+    void become(Membership member) {
+        Routes.simulate(id, new Machine() {
+            @Override
+            public Membership keys() {
+                return member;
+            }
+        });
+    }
+
+    SpaceClient connect(Membership member) throws IOException {
+        become(member);
+        return closing(SpaceClient.connect(server.address()));
+    }
+
+    <T extends AutoCloseable> T closing(T thing) {
+        open.add(thing);
+        return thing;
+    }
+
+    void close() throws Exception {
+        for (AutoCloseable each : open) {
+            each.close();
+        }
+        server.close();
+        Routes.notSimulated(id);
+    }
+}
