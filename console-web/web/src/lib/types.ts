@@ -193,3 +193,13 @@ export interface Verdict {
   nearest: Near[];
   checks: Check[];
 }
+
+/** What one owner has had of all workers, in milliseconds of processor time. */
+export interface Share {
+  owner: string;
+  weight: number;
+  recentMillis: number;
+  percent: number;
+  totalMillis: number;
+  owedMillis: number;
+}

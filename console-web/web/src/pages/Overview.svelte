@@ -7,6 +7,7 @@
   import { bytes, count, rate, time } from '../lib/words';
   import Chart from '../parts/Chart.svelte';
   import Previews from '../parts/Previews.svelte';
+  import Shares from '../parts/Shares.svelte';
   import Transactions from '../parts/Transactions.svelte';
 
   let { space, frame, unlocked }: { space: string; frame: Overview | null; unlocked: boolean } = $props();
@@ -167,6 +168,7 @@
     {#each frame.classes.filter((each) => each.name === 'Preview' && each.entries > 0) as each (each.type)}
       <Previews {space} className={each.className} written={each.written > 0 ? frame.last : 0} />
     {/each}
+    <Shares now={frame.now} />
     {#if frame.hosts.length > 0}
       <section class="card">
         <header><h2>Hosts of {space}</h2></header>

@@ -25,6 +25,7 @@ import org.gridspace.console.command.PolicyCommand;
 import org.gridspace.console.command.ReadCommand;
 import org.gridspace.console.command.ReplicasCommand;
 import org.gridspace.console.command.RunCommand;
+import org.gridspace.console.command.SharesCommand;
 import org.gridspace.console.command.SpaceCommand;
 import org.gridspace.console.command.StatsCommand;
 import org.gridspace.console.command.TakeCommand;
@@ -156,6 +157,7 @@ public final class Gridspace implements Runnable {
         commands.put("run", RunCommand::new);
         commands.put("new", NewCommand::new);
         commands.put("jobs", JobsCommand::new);
+        commands.put("shares", SharesCommand::new);
         commands.put("logs", LogsCommand::new);
         commands.put("cancel", CancelCommand::new);
         commands.put("console", ConsoleCommand::new);

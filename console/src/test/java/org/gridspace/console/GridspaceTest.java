@@ -41,6 +41,7 @@ class GridspaceTest {
                 "stats",
                 "transactions",
                 "jobs",
+                "shares",
                 "logs",
                 "cancel",
                 "watch",

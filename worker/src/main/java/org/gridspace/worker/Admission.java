@@ -5,12 +5,15 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
+import org.gridspace.job.JobEntry;
 import org.gridspace.job.OfferedJava;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.TaskEntry;
+import org.gridspace.job.ThanksEntry;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -141,6 +144,19 @@ final class Admission {
     /** Whether this worker's user has written the task. */
     boolean isOwn(TaskEntry task) {
         return secret != null && secret.isProvenBy(task);
+    }
+
+    /** Whether he has said these thanks. */
+    boolean isOwn(ThanksEntry thanks) {
+        return secret != null && MessageDigest.isEqual(thanks.proof, secret.proof(thanks));
+    }
+
+    /** Whether tasks of that job may run here. */
+    boolean takes(JobEntry job) {
+        return (strangers || secret != null && secret.isProvenBy(job))
+                && SandboxDemand.of(String.valueOf(job.sandbox))
+                        .filter(demand -> demand.isMetBy(level))
+                        .isPresent();
     }
 
     /** The secret of this worker's user, if he has written the task. */

@@ -4,8 +4,13 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -42,6 +47,8 @@ final class ChildRack implements Runners {
     private final CodeCache code = new CodeCache();
     private final StretchCache stretches = StretchCache.ofHeap();
     private final InputCache inputs;
+    private final Set<JobChild> alive = ConcurrentHashMap.newKeySet();
+    private final Map<JobRun, Long> used = new ConcurrentHashMap<>();
     private final GenericKeyedObjectPool<Binding, JobChild> pool;
 
     /** Borrowers read, {@link #tidy} writes: the pool doesn't lend a child that it is looking at, and would start another one. */
@@ -60,14 +67,27 @@ final class ChildRack implements Runners {
             @Nullable OwnerSecret owner) {}
 
     /** A child, and the files that it reads. */
-    private static final class JobChild {
+    private final class JobChild {
+        private final JobRun job;
         private final Child child;
         private final ProgramFiles program;
         private volatile boolean isUsed;
 
-        JobChild(Child child, ProgramFiles program) {
+        private long meteredNanos; // guarded by this
+
+        JobChild(JobRun job, Child child, ProgramFiles program) {
+            this.job = job;
             this.child = child;
             this.program = program;
+        }
+
+        /** Of a child that has died, what it used since the last time isn't known. */
+        synchronized void meter() {
+            long more = child.processorNanos() - meteredNanos;
+            if (more > 0) {
+                meteredNanos += more;
+                used.merge(job, more, Long::sum);
+            }
         }
     }
 
@@ -157,7 +177,9 @@ final class ChildRack implements Runners {
                         jar,
                         program.paths().stream().map(sandbox::seenByChild).toList());
                 isLoaded = true;
-                return new JobChild(child, program);
+                var bound = new JobChild(binding.job, child, program);
+                alive.add(bound);
+                return bound;
             } finally {
                 if (!isLoaded) {
                     close(child, program);
@@ -179,7 +201,10 @@ final class ChildRack implements Runners {
 
         @Override
         public void destroyObject(Binding binding, PooledObject<JobChild> pooled) {
-            close(pooled.getObject().child, pooled.getObject().program);
+            JobChild bound = pooled.getObject();
+            bound.meter();
+            alive.remove(bound);
+            close(bound.child, bound.program);
         }
 
         private void close(@Nullable Child child, ProgramFiles program) {
@@ -198,6 +223,35 @@ final class ChildRack implements Runners {
     @Override
     public CompletableFuture<Reply> read(SpaceClient client, HeapReading reading) {
         return stretches.read(client.address().spaceId(), reading, client::readHeap);
+    }
+
+    @Override
+    public Map<JobRun, Long> used() {
+        alive.forEach(JobChild::meter);
+        Map<JobRun, Long> all = new HashMap<>();
+        used.keySet().forEach(job -> all.put(job, Objects.requireNonNullElse(used.remove(job), 0L)));
+        return all;
+    }
+
+    @Override
+    public boolean mayHaveUsed() {
+        return !alive.isEmpty() || !used.isEmpty();
+    }
+
+    @Override
+    public boolean hasCode(String sha256) {
+        return code.has(sha256);
+    }
+
+    @Override
+    public long bytesOf(Set<String> roots) {
+        return inputs.bytesOf(roots);
+    }
+
+    /** Threads of a job may go on in a child that has no task. */
+    @Override
+    public void rest() {
+        pool.clear();
     }
 
     /** Ends its idle children; the busy ones end when they come back. */

@@ -44,6 +44,10 @@ final class CodeCache {
         }
     }
 
+    boolean has(String sha256) {
+        return jars.asMap().containsKey(sha256);
+    }
+
     /** The jar, from here or from the space, at the cost of some round trips. */
     byte[] jar(SpaceClient client, UUID job, String sha256) throws CodeMissing, InterruptedException {
         try {

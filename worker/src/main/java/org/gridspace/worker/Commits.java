@@ -49,6 +49,7 @@ final class Commits {
                 return;
             }
             tally.lost();
+            task.feed().holds().lost();
             logLoss(task, failure);
             if (client != null && isUnwritten(failure)) {
                 ResultParts.drop(result, client.pieces(), threads);

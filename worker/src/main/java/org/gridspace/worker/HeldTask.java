@@ -9,7 +9,9 @@ import org.gridspace.client.PendingMatch;
 import org.gridspace.client.ScopedSession;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.client.StandingLock;
+import org.gridspace.job.AttestedResultEntry;
 import org.gridspace.job.ControlEntry;
+import org.gridspace.job.GrantedTaskEntry;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.job.OwnerSecret;
@@ -30,15 +32,22 @@ final class HeldTask {
         JOB_OVER,
         /** The hold is lost, or the space: somebody else runs it. */
         LOST,
-        /** The worker ends: the task goes back. */
+        /** The worker ends, or its machine is needed: the task goes back. */
         WORKER_ENDS
     }
+
+    /** More may take longer on its way than a brief hold lasts. */
+    private static final int QUICK_BYTES = 32 << 10;
 
     private final SpaceFeed feed;
     private final Held<?> held;
     private final TaskEntry entry;
     private final ChildJava java;
     private final long takenAtNanos = System.nanoTime();
+    private final Object renewing = new Object(); // renewals leave in the order in which they were decided
+    private Moment renewed = Moment.now(); // guarded by renewing, as the next two
+    private long grantedMillis = Long.MAX_VALUE;
+    private boolean isBound;
     private @Nullable OwnerSecret owner; // confined to its slot, as the next one
     private boolean isProofChecked;
     private @Nullable TaskRunner child; // guarded by this, as all below
@@ -47,7 +56,7 @@ final class HeldTask {
     private @Nullable PendingMatch<ControlEntry> watch;
     private @Nullable StandingLock parentsEnd;
     private @Nullable CompletableFuture<SpaceLease> sign;
-    private Moment renewed = Moment.now();
+
     private long confirmedAtNanos = takenAtNanos;
     private long startedAtNanos;
     private boolean running;
@@ -91,6 +100,14 @@ final class HeldTask {
     /** Whether it needs more than every worker has. */
     boolean isLater() {
         return held.entry() instanceof LaterTaskEntry;
+    }
+
+    /** Whether its result is to be compared with other workers'. */
+    boolean isOfQuorum() {
+        JobRun job = held.entry() instanceof GrantedTaskEntry && entry.job != null
+                ? feed.jobs().known(entry.job)
+                : null;
+        return job != null && job.card().hasQuorum();
     }
 
     /** What it has others do, as an entry that nobody takes who couldn't run this one. */
@@ -179,26 +196,60 @@ final class HeldTask {
      * Renews the hold when a third of it is over, this machine's sleep included; a hold that the space hasn't confirmed for its whole length, while
      * it could be asked, is lost.
      */
-    void renewIfDue(Moment now, long holdMillis) {
+    void renewIfDue(Moment now) {
+        Holds holds = feed.holds();
         boolean expired;
         synchronized (this) {
-            if (finished || stop == Stop.LOST || now.nanosSince(renewed) < holdMillis * 1_000_000 / 3) {
+            if (finished || stop == Stop.LOST) {
                 return;
             }
-            renewed = now;
-            expired = now.nanos() - confirmedAtNanos > holdMillis * 1_000_000;
+            expired = now.nanos() - confirmedAtNanos > holds.longest() * 1_000_000;
         }
-        if (expired) {
-            stop(Stop.LOST);
-            return;
+        synchronized (renewing) {
+            // The heartbeat's pace is a third of the briefest hold, and may be a little early.
+            long due = grantedMillis < holds.longest() ? grantedMillis / 4 : holds.longest() / 3;
+            if (now.nanosSince(renewed) < due * 1_000_000) {
+                return;
+            } else if (!expired) {
+                renew(now, isBound ? holds.longest() : holds.after(waitedNanos(now.nanos()) / 1_000_000));
+                return;
+            }
         }
-        held.renew(holdMillis).whenComplete((done, failure) -> {
+        stop(Stop.LOST);
+    }
+
+    private void renew(Moment now, long millis) {
+        renewed = now;
+        grantedMillis = millis;
+        held.renew(millis).whenComplete((done, failure) -> {
             if (failure == null) {
                 confirmed(now.nanos());
-            } else {
+            } else if (!isFinished()) {
+                feed.holds().lost();
                 stop(Stop.LOST);
             }
         });
+    }
+
+    private synchronized boolean isFinished() {
+        return finished;
+    }
+
+    /** It was taken with a hold of that length, and not with the longest. */
+    void heldFor(long millis) {
+        synchronized (renewing) {
+            grantedMillis = millis;
+        }
+    }
+
+    /** It's about to do what others notice, or what takes the network long: from now on it has the longest hold. */
+    void bind() {
+        synchronized (renewing) {
+            isBound = true;
+            if (grantedMillis != Long.MAX_VALUE && grantedMillis < feed.holds().longest()) {
+                renew(Moment.now(), feed.holds().longest());
+            }
+        }
     }
 
     private synchronized void confirmed(long sentAtNanos) {
@@ -264,11 +315,15 @@ final class HeldTask {
 
     /** Opens a session for what the task asks of the space: it touches entries of the task's job only, and ends with the hold. */
     CompletableFuture<ScopedSession> openScope(long longestLeaseMillis) {
+        bind();
         return held.openScope("job", longestLeaseMillis);
     }
 
     /** Finishes with these results, and with what was printed and not sent; fails with {@code HoldLost} if somebody else has the task by now. */
     CompletableFuture<Void> commit(List<ResultEntry> results, long leaseMillis) {
+        if (results.stream().anyMatch(result -> result.value != null && result.value.length > QUICK_BYTES)) {
+            bind();
+        }
         hide();
         finish();
         Printout paper = printout();
@@ -287,7 +342,7 @@ final class HeldTask {
     private Entry addressed(ResultEntry result) {
         Long subtask = entry().subtask;
         if (subtask == null || result.job == null) {
-            return result;
+            return isOfQuorum() ? AttestedResultEntry.of(result) : result;
         }
         SubtaskResult own = SubtaskResult.template(result.job, subtask);
         own.returned = ResultEntry.Kind.RETURNED.toString().equals(result.kind);

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -134,6 +135,15 @@ final class InputCache {
     /** One in a sandbox's folder. */
     static InputCache in(Path folder, Executor threads) {
         return new InputCache(folder, () -> usableBytes(folder), threads);
+    }
+
+    /** How many bytes are here of what has these roots, in hexadecimal. */
+    synchronized long bytesOf(Set<String> roots) {
+        return all.keySet().stream()
+                .map(Wanted::content)
+                .filter(content -> roots.contains(content.root().toString()))
+                .mapToLong(StoredBytes::length)
+                .sum();
     }
 
     private static long usableBytes(Path folder) {

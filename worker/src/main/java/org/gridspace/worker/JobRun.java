@@ -3,6 +3,7 @@ package org.gridspace.worker;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobEntry;
@@ -15,15 +16,19 @@ final class JobRun {
     private static final long MIN_LEASE_MILLIS = 1_000;
     private static final long MAX_LEASE_MILLIS = 86_400_000;
 
+    private final JobCard card;
     private final UUID id;
     private final String name;
     private final long resultLeaseMillis;
     private @Nullable CompletableFuture<Boolean> wantsOutput; // guarded by this
     private volatile boolean over;
+    private volatile long taskNanos = -1;
     private volatile long usedAtNanos = System.nanoTime();
 
-    JobRun(UUID id, JobEntry entry) {
-        this.id = id;
+    JobRun(JobCard card) {
+        JobEntry entry = card.entry();
+        this.card = card;
+        this.id = card.id();
         this.name = entry.name == null ? id.toString() : entry.name;
         this.resultLeaseMillis = RESULT_LEASES * bounded(entry.leaseMillis);
     }
@@ -32,6 +37,22 @@ final class JobRun {
         return leaseMillis == null
                 ? DEFAULT_LEASE_MILLIS
                 : Math.min(MAX_LEASE_MILLIS, Math.max(MIN_LEASE_MILLIS, leaseMillis));
+    }
+
+    JobCard card() {
+        return card;
+    }
+
+    /** One of its tasks has run so long. Of two at once one may be lost. */
+    void took(long nanos) {
+        long before = taskNanos;
+        taskNanos = before < 0 ? nanos : (3 * before + nanos) / 4;
+    }
+
+    /** How long its tasks take here; null before one has ended. */
+    @Nullable
+    Long taskMillis() {
+        return taskNanos < 0 ? null : TimeUnit.NANOSECONDS.toMillis(taskNanos);
     }
 
     UUID id() {

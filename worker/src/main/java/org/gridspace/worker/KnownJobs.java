@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.JobEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +46,13 @@ final class KnownJobs {
         if (at == null) {
             return Optional.empty();
         }
+        var announced = at.readIfExists(AnnouncementEntry.template(id), 0).future();
         Optional<JobEntry> entry =
                 at.readIfExists(JobEntry.template(id), 0).future().get(READ_MILLIS, TimeUnit.MILLISECONDS);
-        return entry.map(
-                found -> jobs.compute(id, (key, now) -> now == null || now.isOver() ? new JobRun(id, found) : now));
+        AnnouncementEntry announcement =
+                announced.get(READ_MILLIS, TimeUnit.MILLISECONDS).orElse(null);
+        return entry.map(found -> new JobCard(id, found, announcement))
+                .map(card -> jobs.compute(id, (key, now) -> now == null || now.isOver() ? new JobRun(card) : now));
     }
 
     /** Asks after the jobs: those whose entry is gone are over, those that idle are forgotten. */

@@ -1,14 +1,11 @@
 package org.gridspace.worker;
 
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.Held;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.job.TaskEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,31 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class LaterFeed<E extends Entry> {
     private final SpaceFeed feed;
-    private final ChildJava java;
-    private final Supplier<Optional<Query<E>>> wanted;
-    private final Function<E, TaskEntry> asTask;
-    private final long holdMillis;
+    private final TaskKind<E> kind;
     private @Nullable PendingMatch<Held<E>> asking; // guarded by this
     private volatile boolean turnedAway;
 
-    /**
-     * For one kind.
-     *
-     * @param java on which they run
-     * @param wanted what to ask for just now; empty for nothing
-     * @param asTask what such an entry says of its task
-     */
-    LaterFeed(
-            SpaceFeed feed,
-            ChildJava java,
-            Supplier<Optional<Query<E>>> wanted,
-            Function<E, TaskEntry> asTask,
-            long holdMillis) {
+    LaterFeed(SpaceFeed feed, TaskKind<E> kind) {
         this.feed = feed;
-        this.java = java;
-        this.wanted = wanted;
-        this.asTask = asTask;
-        this.holdMillis = holdMillis;
+        this.kind = kind;
     }
 
     /** Whether its last task found that another had come first: the next time it's its turn. */
@@ -55,11 +34,11 @@ final class LaterFeed<E extends Entry> {
     void ask(SpaceClient at) {
         PendingMatch<Held<E>> match;
         synchronized (this) {
-            Optional<Query<E>> query = asking == null ? wanted.get() : Optional.empty();
+            Optional<Query<E>> query = asking == null ? kind.wanted().get() : Optional.empty();
             if (query.isEmpty()) {
                 return;
             }
-            match = at.takeHeldBy(query.get(), Long.MAX_VALUE, holdMillis);
+            match = at.takeHeldBy(query.get(), Long.MAX_VALUE, feed.holds().longest());
             asking = match;
         }
         match.future().whenComplete((found, failure) -> {
@@ -75,7 +54,7 @@ final class LaterFeed<E extends Entry> {
         if (found != null && found.isPresent()) {
             Held<E> held = found.get();
             turnedAway = false; // before others are asked for
-            turnedAway = !feed.taken(new HeldTask(feed, held, asTask.apply(held.entry()), java));
+            turnedAway = !feed.taken(new HeldTask(feed, held, kind.asTask().apply(held.entry()), kind.java()));
         }
     }
 

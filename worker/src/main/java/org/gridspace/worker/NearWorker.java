@@ -3,6 +3,7 @@ package org.gridspace.worker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -11,12 +12,15 @@ import org.gridspace.client.Query;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.ControlEntry;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.Owner;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.TaskRunner;
+import org.gridspace.worker.share.Ledger;
 
 /** The worker of a program that runs its tasks itself, without a sandbox, for a space that only this program reaches. Thread-safe. */
 public final class NearWorker implements AutoCloseable {
@@ -39,7 +43,15 @@ public final class NearWorker implements AutoCloseable {
             String name, SpaceAddress space, int slots, Function<TaskEntry, TaskRunner> runners) {
         // None is taken ahead: one that is cancelled before its turn is to leave the program's static fields alone.
         TaskLine line = Workshop.line(slots, slots + Workshop.MOST_MORE, false);
-        var workshop = new Workshop(name, HOLD, line, new OwnRunners(runners), Workshop.answerers());
+        Map<String, String> has = Map.of(
+                "slots",
+                Integer.toString(slots),
+                JobNeeds.MEMORY,
+                "0",
+                Owner.ATTRIBUTE,
+                Owner.here(name).told());
+        var worker = new Workshop.Identity(name, has, Holds.of(HOLD.toMillis()), new Ledger(Map.of()));
+        var workshop = new Workshop(worker, line, new OwnRunners(runners), Workshop.answerers());
         workshop.begin();
         workshop.serve(List.of(space), new OwnJava(Admission.ofAll()), List.of());
         return new NearWorker(workshop);

@@ -1,6 +1,8 @@
 package org.gridspace.worker;
 
 import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.client.SpaceClient;
@@ -28,6 +30,29 @@ interface Runners extends AutoCloseable {
 
     /** What the space says to a reading of shared objects. */
     CompletableFuture<Reply> read(SpaceClient client, HeapReading reading);
+
+    /** How much processor time jobs have used since this was asked last, in nanoseconds. */
+    default Map<JobRun, Long> used() {
+        return Map.of();
+    }
+
+    /** Whether that may be anything. */
+    default boolean mayHaveUsed() {
+        return false;
+    }
+
+    /** Whether the jar with that hash is here. */
+    default boolean hasCode(String sha256) {
+        return true;
+    }
+
+    /** How many bytes are here of the inputs with these roots. */
+    default long bytesOf(Set<String> roots) {
+        return 0;
+    }
+
+    /** No task will come for a while: nothing needs to be kept for any. */
+    default void rest() {}
 
     /** The job is over: nothing needs to be kept for it. */
     default void end(JobRun job) {}

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.OutputEntry;
@@ -35,6 +36,7 @@ final class Slot implements Runnable {
      * @param worker the worker's name, for results
      * @param standstills lets others run while tasks wait
      * @param commits ends tasks
+     * @param accounts hears how long they took
      * @param answers writes answers to tasks' requests, and may be kept waiting
      * @param refill asks for more tasks, as there's room again
      */
@@ -46,6 +48,7 @@ final class Slot implements Runnable {
             Tally tally,
             Standstills standstills,
             Commits commits,
+            Accounts accounts,
             Executor answers,
             Runnable refill) {}
 
@@ -97,7 +100,7 @@ final class Slot implements Runnable {
         UUID jobId = entry.job;
         Integer number = task.numberOfMaster();
         SpaceClient client = task.feed().client();
-        if (client == null || task.stopped() != null) {
+        if (client == null || task.stopped() != null || shared.line().isSuspended()) {
             return disposing(task);
         }
         if (jobId == null || number == null) {
@@ -153,10 +156,14 @@ final class Slot implements Runnable {
     private Runnable runIn(TaskRunner child, HeldTask task, SpaceClient client, JobRun job)
             throws InterruptedException {
         ResultEntry result = resultIn(child, task, client, job);
+        long nanos = task.ranNanos(System.nanoTime());
+        shared.accounts().ended(job, nanos);
         if (task.end() == null) {
             OwnerSecret owner = task.owner();
             if (owner != null) { // its master is to know that a worker of its own user's says so
                 ResultProof.add(owner, result);
+            } else if (result.ranMillis == null) { // its master is to know what it owes
+                result.ranMillis = TimeUnit.NANOSECONDS.toMillis(nanos);
             }
             return committing(task, result, job.resultLeaseMillis());
         }
@@ -224,6 +231,7 @@ final class Slot implements Runnable {
         return new Printout.Reader() {
             @Override
             public CompletableFuture<Boolean> isMaster() {
+                task.bind();
                 return job.wantsOutput(client);
             }
 

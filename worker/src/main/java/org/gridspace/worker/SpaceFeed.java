@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.gridspace.client.Held;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.Query;
@@ -40,12 +40,15 @@ final class SpaceFeed {
     private final @Nullable Query<LaterTaskEntry> wanted;
     private final List<LaterFeed<?>> later;
     private final GuestFeed guests;
-    private final long holdMillis;
+    private final Holds holds;
+    private final JobBoard.@Nullable Shared sharing;
+    private final List<ChildJava> javas;
     private final KnownJobs jobs;
     private final Set<PendingMatch<Held<LaterTaskEntry>>> asking =
             new LinkedHashSet<>(); // guarded by this, as all below
     private SpaceAddress address;
     private @Nullable SpaceClient client;
+    private @Nullable JobBoard board;
     private int reserved; // takes that are just being asked for
     private long triedAtNanos;
     private boolean connecting;
@@ -58,6 +61,7 @@ final class SpaceFeed {
      * @param onOver hears of jobs that this worker has no more to do with
      * @param usual the Java that most tasks run on
      * @param later others, for tasks that are compiled for them
+     * @param sharing null if it takes whatever comes first
      */
     SpaceFeed(
             SpaceAddress address,
@@ -65,29 +69,47 @@ final class SpaceFeed {
             Consumer<JobRun> onOver,
             ChildJava usual,
             List<LaterJava> later,
-            long holdMillis) {
+            Holds holds,
+            JobBoard.@Nullable Shared sharing) {
         this.usual = usual;
         this.wanted = usual.query().orElse(null);
-        this.later = rarer(usual, later, holdMillis);
-        this.guests = new GuestFeed(this, usual::query, usual, line, holdMillis);
+        this.later = TaskKind.rarer(usual, later).stream()
+                .<LaterFeed<?>>map(kind -> new LaterFeed<>(this, kind))
+                .toList();
+        this.javas = Stream.concat(Stream.of(usual), later.stream()).toList();
+        this.sharing = sharing;
+        this.guests = new GuestFeed(this, usual::query, usual, line, holds.longest());
         this.address = address;
         this.line = line;
         this.jobs = new KnownJobs(this, line, onOver);
-        this.holdMillis = holdMillis;
+        this.holds = holds;
         this.triedAtNanos = System.nanoTime() - RETRY_NANOS;
     }
 
-    /** Tasks for other Javas, and those of masters of the release before. */
-    private List<LaterFeed<?>> rarer(ChildJava most, List<LaterJava> others, long hold) {
-        List<LaterFeed<?>> feeds = new ArrayList<>();
-        feeds.add(new LaterFeed<>(
-                this, most, () -> most.admission().template().map(Query::like), Function.identity(), hold));
-        feeds.add(new LaterFeed<>(this, most, most::earlierQuery, LaterTaskEntry::asTask, hold));
-        for (ChildJava other : others) {
-            feeds.add(new LaterFeed<>(this, other, other::query, LaterTaskEntry::asTask, hold));
-            feeds.add(new LaterFeed<>(this, other, other::earlierQuery, LaterTaskEntry::asTask, hold));
+    Holds holds() {
+        return holds;
+    }
+
+    /** Looks after the space's jobs, if there are any; doesn't wait. */
+    void beat() {
+        JobBoard its;
+        synchronized (this) {
+            its = board;
         }
-        return feeds;
+        if (its != null && its.isBusy()) {
+            its.beat();
+        }
+    }
+
+    private void leaveBoard() {
+        JobBoard its;
+        synchronized (this) {
+            its = board;
+            board = null;
+        }
+        if (its != null) {
+            its.close();
+        }
     }
 
     /** It is listed, there. */
@@ -130,6 +152,7 @@ final class SpaceFeed {
             unwanted = closed;
             if (!closed && fresh != null) {
                 client = fresh;
+                board = sharing == null ? null : new JobBoard(this, fresh, sharing, javas);
                 complaint = "";
             }
         }
@@ -137,6 +160,7 @@ final class SpaceFeed {
             fresh.close();
         } else {
             adjust();
+            beat();
         }
     }
 
@@ -156,8 +180,9 @@ final class SpaceFeed {
         List<PendingMatch<Held<LaterTaskEntry>>> surplus = new ArrayList<>();
         SpaceClient at = null;
         int missing = 0;
+        boolean isPicked = sharing != null && sharing.picker().hasChoice();
         synchronized (this) {
-            int room = closed ? 0 : Math.min(MOST_PENDING, line.room());
+            int room = closed || isPicked ? 0 : Math.min(MOST_PENDING, line.room());
             while (asking.size() > room) {
                 PendingMatch<Held<LaterTaskEntry>> one = asking.iterator().next();
                 asking.remove(one);
@@ -174,7 +199,7 @@ final class SpaceFeed {
             return;
         }
         guests.adjust(at);
-        boolean hasRoom = line.room() > 0;
+        boolean hasRoom = !isPicked && line.room() > 0;
         if (hasRoom) { // what is asked for first comes first, and may take the only slot
             for (LaterFeed<?> one : later) {
                 if (one.isFirst()) {
@@ -193,6 +218,7 @@ final class SpaceFeed {
     }
 
     private void ask(SpaceClient at) {
+        long holdMillis = holds.after(0);
         PendingMatch<Held<LaterTaskEntry>> match =
                 wanted == null ? null : at.takeHeldBy(wanted, Long.MAX_VALUE, holdMillis);
         synchronized (this) {
@@ -202,12 +228,13 @@ final class SpaceFeed {
             }
             asking.add(match);
         }
-        match.future().whenComplete((found, failure) -> answered(at, match, found, failure));
+        match.future().whenComplete((found, failure) -> answered(at, match, holdMillis, found, failure));
     }
 
     private void answered(
             SpaceClient at,
             PendingMatch<Held<LaterTaskEntry>> match,
+            long holdMillis,
             @Nullable Optional<Held<LaterTaskEntry>> found,
             @Nullable Throwable failure) {
         synchronized (this) {
@@ -219,7 +246,9 @@ final class SpaceFeed {
         } else if (failure != null) {
             broken(at, failure);
         } else if (found != null && found.isPresent()) {
-            taken(new HeldTask(this, found.get(), found.get().entry().asTask(), usual));
+            var task = new HeldTask(this, found.get(), found.get().entry().asTask(), usual);
+            task.heldFor(holdMillis);
+            taken(task);
         }
     }
 
@@ -264,6 +293,7 @@ final class SpaceFeed {
         }
         later.forEach(LaterFeed::stop);
         guests.stop();
+        leaveBoard();
         jobs.forget();
         which.close();
     }
@@ -300,6 +330,7 @@ final class SpaceFeed {
         }
         later.forEach(LaterFeed::stop);
         guests.stop();
+        leaveBoard();
         adjust();
     }
 

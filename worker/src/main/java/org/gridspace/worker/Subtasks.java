@@ -45,9 +45,9 @@ final class Subtasks {
         return StandingLock.of(client, LOCK + parent);
     }
 
-    /** Whether others may run subtasks of the parent. */
+    /** Whether others may run subtasks of the parent. Under a quorum not: one of them could spoil every copy. */
     boolean areAllowed() {
-        return client != null && depth() < MOST_DEPTH;
+        return client != null && depth() < MOST_DEPTH && !held.isOfQuorum();
     }
 
     private int depth() {

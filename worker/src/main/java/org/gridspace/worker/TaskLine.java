@@ -43,6 +43,7 @@ final class TaskLine {
     private volatile long typicalNanos = 2 * SHORT_NANOS;
     private volatile long closedUntilNanos = System.nanoTime();
     private volatile boolean closed;
+    private volatile boolean suspended;
 
     /**
      * An empty one.
@@ -63,8 +64,23 @@ final class TaskLine {
         this.places = slots;
     }
 
+    /** Whether it takes tasks at present. */
+    boolean isOpen() {
+        return !closed && !suspended && System.nanoTime() - closedUntilNanos >= 0;
+    }
+
+    /** Takes nothing until further notice, or again; answers the tasks that have to leave the line for that. */
+    List<HeldTask> suspend(boolean is) {
+        suspended = is;
+        return is ? drain() : List.of();
+    }
+
+    boolean isSuspended() {
+        return suspended;
+    }
+
     private int capacity() {
-        if (closed || System.nanoTime() - closedUntilNanos < 0) {
+        if (!isOpen()) {
             return 0;
         }
         int now = places;
@@ -98,7 +114,7 @@ final class TaskLine {
     boolean offerGuest(HeldTask task) {
         lock.lock();
         try {
-            if (closed || !isCrowded()) {
+            if (closed || suspended || !isCrowded()) {
                 return false;
             }
             count.incrementAndGet();

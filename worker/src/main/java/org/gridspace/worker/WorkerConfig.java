@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     fewer of them, which is said at the start
  * @param rights the text of a policy, in place of the file; null for the file
  * @param alone whether it meets tasks of nobody but the program that has started it, so that refusing others' is no news
+ * @param lending on which terms its machine is lent
  */
 public record WorkerConfig(
         GridNetwork network,
@@ -34,9 +36,12 @@ public record WorkerConfig(
         Duration hold,
         long memory,
         @Nullable String rights,
-        boolean alone) {
+        boolean alone,
+        Lending lending) {
     /** Most slots of one worker. */
     public static final int MAX_SLOTS = 512;
+
+    private static final Duration USUAL_HOLD = Duration.ofSeconds(10);
 
     /** Checks the bounds. */
     public WorkerConfig {
@@ -60,45 +65,58 @@ public record WorkerConfig(
                 Math.min(MAX_SLOTS, Runtime.getRuntime().availableProcessors()),
                 null,
                 OwnerSecret.defaultFile(),
-                Duration.ofSeconds(10),
+                USUAL_HOLD,
                 MachineMemory.threeQuarters(),
                 null,
-                false);
+                false,
+                Lending.STANDARD);
     }
 
     /** The same with that many slots. */
     public WorkerConfig withSlots(int count) {
-        return new WorkerConfig(network, policy, count, sandbox, secret, hold, memory, rights, alone);
+        return new WorkerConfig(network, policy, count, sandbox, secret, hold, memory, rights, alone, lending);
     }
 
     /** The same with that sandbox. */
     public WorkerConfig withSandbox(@Nullable SandboxLevel level) {
-        return new WorkerConfig(network, policy, slots, level, secret, hold, memory, rights, alone);
+        return new WorkerConfig(network, policy, slots, level, secret, hold, memory, rights, alone, lending);
     }
 
     /** The same with that file for the user's secret. */
     public WorkerConfig withSecret(Path file) {
-        return new WorkerConfig(network, policy, slots, sandbox, file, hold, memory, rights, alone);
+        return new WorkerConfig(network, policy, slots, sandbox, file, hold, memory, rights, alone, lending);
     }
 
     /** The same with holds that long. */
     public WorkerConfig withHold(Duration duration) {
-        return new WorkerConfig(network, policy, slots, sandbox, secret, duration, memory, rights, alone);
+        return new WorkerConfig(network, policy, slots, sandbox, secret, duration, memory, rights, alone, lending);
     }
 
     /** The same with that ceiling on the memory of all children together, in bytes. */
     public WorkerConfig withMemory(long bytes) {
-        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, bytes, rights, alone);
+        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, bytes, rights, alone, lending);
     }
 
     /** The same for a program that nobody else gives tasks to. */
     public WorkerConfig forOneProgram() {
-        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, memory, rights, true);
+        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, memory, rights, true, lending);
     }
 
     /** The same with a policy that is in no file. */
     public WorkerConfig withRights(String text) {
-        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, memory, text, alone);
+        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, memory, text, alone, lending);
+    }
+
+    /** The same on these terms. */
+    public WorkerConfig withLending(Lending terms) {
+        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, memory, rights, alone, terms);
+    }
+
+    /** Holds may be brief unless their length was chosen, or a task under that policy could do something outside that is done twice then. */
+    Holds holds(SandboxProfile profile) {
+        boolean isContained =
+                profile.hosts().isEmpty() && profile.paths().stream().noneMatch(GrantedPath::writable);
+        return new Holds(hold.toMillis(), hold.equals(USUAL_HOLD) && isContained && !alone, System::nanoTime);
     }
 
     /**

@@ -3,7 +3,9 @@ package org.gridspace.worker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -15,13 +17,22 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.ProgramTravel;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OfferedJava;
+import org.gridspace.job.Owner;
+import org.gridspace.job.Share;
 import org.gridspace.job.WorkerProxy;
 import org.gridspace.policy.PolicyProblem;
+import org.gridspace.policy.Resource;
+import org.gridspace.policy.SandboxProfile;
 import org.gridspace.vocabulary.HostPort;
+import org.gridspace.worker.idle.IdleWatch;
+import org.gridspace.worker.idle.When;
+import org.gridspace.worker.sandbox.Priority;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxConfig;
 import org.gridspace.worker.sandbox.SandboxLevel;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running worker: joined to its trackers, taking tasks from every space that they list. Thread-safe.
@@ -32,6 +43,9 @@ import org.gridspace.worker.sandbox.SandboxLevel;
 public final class WorkerNode implements AutoCloseable {
     private static final Logger LOG = System.getLogger(WorkerNode.class.getName());
 
+    /** Where the machine's {@code proc}, {@code dev}, {@code run} and {@code sys} are, for a worker in a container. */
+    private static final String MACHINE = "gridspace.machine";
+
     private final UUID id = UUID.randomUUID();
     private final WorkerConfig config;
     private final Sandbox sandbox;
@@ -40,18 +54,34 @@ public final class WorkerNode implements AutoCloseable {
     private final List<LaterJava> later;
     private final ChildRack rack;
     private final Workshop workshop;
+    private final Bookkeeper books;
+    private final Map<String, String> has;
+    private final @Nullable IdleWatch watch;
     private final GridDiscovery discovery;
     private final GridMember member;
+    private volatile String resting = "";
     private boolean closed; // guarded by this
 
-    private WorkerNode(WorkerConfig config, Sandbox sandbox) {
+    private WorkerNode(WorkerConfig config, SandboxProfile profile, Sandbox sandbox, @Nullable IdleWatch watch) {
+        this.watch = watch;
         this.config = config;
         this.sandbox = sandbox;
         admission = Admission.at(sandbox.level(), sandbox.holdsStrangers(), sandbox.missing(), config);
         TaskLine line = Workshop.line(config.slots(), sandbox.children(), true);
         ExecutorService answers = Workshop.answerers();
         rack = new ChildRack(sandbox, line::places, answers);
-        workshop = new Workshop(id.toString(), config.hold(), line, rack, answers);
+        books = new Bookkeeper(config);
+        has = Map.of(
+                "slots",
+                String.valueOf(config.slots()),
+                JobNeeds.MEMORY,
+                String.valueOf(profile.limit(Resource.MEMORY)),
+                JobNeeds.LABELS,
+                String.join(",", config.lending().labels()),
+                Owner.ATTRIBUTE,
+                Owner.here(admission.owner()).told());
+        workshop = new Workshop(
+                new Workshop.Identity(id.toString(), has, config.holds(profile), books.ledger()), line, rack, answers);
         usual = new ChildJava.Usual(admission, sandbox);
         later = LaterJava.among(Jdk.installed(), sandbox, config, this::announce);
         discovery = GridDiscovery.open(config.network());
@@ -66,17 +96,21 @@ public final class WorkerNode implements AutoCloseable {
      * @throws IOException if no child process can be started
      */
     public static WorkerNode start(WorkerConfig config) throws PolicyProblem, IOException {
+        SandboxProfile profile = config.profile();
+        When when = config.lending().when();
+        IdleWatch watch = when.isAlways() ? null : new IdleWatch(when, Path.of(System.getProperty(MACHINE, "/")));
         Sandbox sandbox = Sandbox.open(
-                config.profile(),
+                profile,
                 new SandboxConfig(
                         config.policy(),
                         config.sandbox(),
                         config.slots(),
                         config.slots() + Workshop.MOST_MORE + ChildRack.SPARE,
-                        config.memory()));
+                        config.memory(),
+                        when.isIdleOnly() ? Priority.LOWEST : Priority.USUAL));
         WorkerNode node;
         try {
-            node = new WorkerNode(fitting(config, sandbox), sandbox);
+            node = new WorkerNode(fitting(config, sandbox), profile, sandbox, watch);
         } catch (RuntimeException e) {
             sandbox.close();
             throw e;
@@ -99,6 +133,16 @@ public final class WorkerNode implements AutoCloseable {
     }
 
     private void begin() {
+        if (watch != null) {
+            workshop.suspend(true);
+            watch.start(this::rest);
+        }
+        if (!config.alone()) {
+            workshop.onCounted(() -> {
+                books.changed();
+                announce();
+            });
+        }
         workshop.begin();
         if (admission.template().isPresent()) {
             discovery.onSpaces(this::listed);
@@ -113,33 +157,34 @@ public final class WorkerNode implements AutoCloseable {
                 .toList());
     }
 
-    private void announce() {
-        member.replace(info(), new WorkerProxy(id, address()), Map.of());
+    /** @param why empty if it may work */
+    private void rest(String why) {
+        workshop.suspend(!why.isEmpty());
+        resting = why;
+        LOG.log(Level.INFO, why.isEmpty() ? "Takes tasks: the machine is free" : "Takes no tasks: " + why);
+        announce();
+    }
+
+    private synchronized void announce() {
+        if (!closed) {
+            member.replace(info(), new WorkerProxy(id, address()), Map.of());
+        }
     }
 
     private MemberInfo info() {
+        var attributes = new HashMap<>(has);
+        attributes.put(Share.ATTRIBUTE, books.told());
+        attributes.put(JobNeeds.RESTING, resting);
+        attributes.values().removeIf(String::isEmpty);
+        attributes.put("sandbox", sandbox.level().toString());
+        attributes.put("accepts", admission.strangers() ? "all" : "own");
+        attributes.put("owner", admission.owner());
+        attributes.put(ProgramTravel.ATTRIBUTE, ProgramTravel.WHOLE);
+        attributes.put("missing", String.join("; ", sandbox.missing()));
+        attributes.put(OfferedJava.ATTRIBUTE, javas());
+        attributes.put("pid", String.valueOf(ProcessHandle.current().pid()));
         return new MemberInfo(
-                MemberInfo.WORKER,
-                "worker-" + ProcessHandle.current().pid(),
-                id,
-                address(),
-                Map.of(
-                        "slots",
-                        String.valueOf(config.slots()),
-                        "sandbox",
-                        sandbox.level().toString(),
-                        "accepts",
-                        admission.strangers() ? "all" : "own",
-                        "owner",
-                        admission.owner(),
-                        ProgramTravel.ATTRIBUTE,
-                        ProgramTravel.WHOLE,
-                        "missing",
-                        String.join("; ", sandbox.missing()),
-                        OfferedJava.ATTRIBUTE,
-                        javas(),
-                        "pid",
-                        String.valueOf(ProcessHandle.current().pid())));
+                MemberInfo.WORKER, "worker-" + ProcessHandle.current().pid(), id, address(), attributes);
     }
 
     /** Its identity, as in {@code /peers} and in results. */
@@ -186,10 +231,14 @@ public final class WorkerNode implements AutoCloseable {
             }
             closed = true;
         }
+        if (watch != null) {
+            watch.close();
+        }
         workshop.stop();
         member.close();
         discovery.close();
         workshop.close();
+        books.close();
         later.forEach(LaterJava::close);
         sandbox.close();
     }

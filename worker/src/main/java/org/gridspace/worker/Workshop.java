@@ -2,7 +2,6 @@ package org.gridspace.worker;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.vocabulary.Moment;
+import org.gridspace.worker.share.Ledger;
 
 /** What every worker does, wherever its tasks run: takes them from spaces, holds them, and has its slots see them through. Thread-safe. */
 final class Workshop {
@@ -25,6 +25,7 @@ final class Workshop {
 
     private static final Logger LOG = System.getLogger(Workshop.class.getName());
     private static final long BEAT_MILLIS = 250;
+    private static final long COUNTED_MILLIS = 3_000;
     private static final long JOB_CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long JOB_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -32,7 +33,9 @@ final class Workshop {
     private static final long RELEASE_MILLIS = 1_000;
 
     private final String name;
-    private final long holdMillis;
+    private final Holds holds;
+    private final Accounts accounts;
+    private final JobBoard.Shared sharing;
     private final TaskLine line;
     private final Runners runners;
     private final ExecutorService answers;
@@ -44,18 +47,32 @@ final class Workshop {
     private long jobsCheckedAtNanos = System.nanoTime(); // confined to the heartbeat
 
     /**
+     * Who a worker is.
+     *
+     * @param name for results
+     * @param has what it has to offer, as its registration says it
+     * @param holds how long a task stays its own without a sign of life
+     * @param ledger who has used it
+     */
+    record Identity(String name, Map<String, String> has, Holds holds, Ledger ledger) {}
+
+    /**
      * Nothing runs before {@link #begin}.
      *
-     * @param name the worker's, for results
-     * @param hold how long a task stays this worker's without a sign of life
      * @param answers of {@link #answerers}; ends with this, as the runners do
      */
-    Workshop(String name, Duration hold, TaskLine line, Runners runners, ExecutorService answers) {
-        this.name = name;
-        this.holdMillis = hold.toMillis();
+    Workshop(Identity worker, TaskLine line, Runners runners, ExecutorService answers) {
+        this.name = worker.name;
+        this.holds = worker.holds;
         this.line = line;
         this.runners = runners;
         this.answers = answers;
+        accounts = new Accounts(worker.ledger, line, runners);
+        sharing = new JobBoard.Shared(
+                new Picker(line, worker.ledger, this::refill),
+                new Offers(name, worker.has, line, runners, tally),
+                accounts,
+                answers);
         crew = new Crew(new Slot(new Slot.Shared(
                 name,
                 line,
@@ -64,6 +81,7 @@ final class Workshop {
                 tally,
                 new Standstills(line, heartbeat, this::grow),
                 new Commits(name, tally, answers),
+                accounts,
                 answers,
                 this::refill)));
     }
@@ -100,7 +118,7 @@ final class Workshop {
     void serve(List<SpaceAddress> spaces, ChildJava usual, List<LaterJava> later) {
         for (SpaceAddress space : spaces) {
             SpaceFeed feed = feeds.computeIfAbsent(
-                    space.spaceId(), spaceId -> new SpaceFeed(space, line, runners::end, usual, later, holdMillis));
+                    space.spaceId(), spaceId -> new SpaceFeed(space, line, runners::end, usual, later, holds, sharing));
             feed.listed(space);
             feed.connectIfDue(System.nanoTime());
         }
@@ -120,7 +138,35 @@ final class Workshop {
         refill();
     }
 
+    /** Runs that every few seconds in which anything was counted to an owner, on a thread that it may keep. */
+    void onCounted(Runnable listener) {
+        heartbeat.scheduleWithFixedDelay(
+                () -> {
+                    if (accounts.hasChanged()) {
+                        answers.execute(listener);
+                    }
+                },
+                COUNTED_MILLIS,
+                COUNTED_MILLIS,
+                TimeUnit.MILLISECONDS);
+    }
+
+    /** Gives all tasks back and takes none, as the machine is needed; or takes tasks again. */
+    void suspend(boolean is) {
+        line.suspend(is).forEach(HeldTask::release);
+        refill();
+        giveBackIfSuspended();
+    }
+
+    private void giveBackIfSuspended() {
+        if (line.isSuspended() && (line.size() > 0 || runners.mayHaveUsed())) {
+            line.inHand().forEach(task -> task.stop(HeldTask.Stop.WORKER_ENDS));
+            runners.rest();
+        }
+    }
+
     private void refill() {
+        sharing.picker().pick();
         feeds.values().forEach(SpaceFeed::adjust);
     }
 
@@ -129,7 +175,7 @@ final class Workshop {
             Moment moment = Moment.now();
             long now = moment.nanos();
             for (HeldTask task : line.inHand()) {
-                task.renewIfDue(moment, holdMillis);
+                task.renewIfDue(moment);
                 task.sendOutput();
                 if (task.ranNanos(now) > WATCH_NANOS && task.isUnwatched()) {
                     task.feed().watch(task, name);
@@ -140,8 +186,14 @@ final class Workshop {
                 jobsCheckedAtNanos = now;
                 feeds.values().forEach(feed -> feed.jobs().check(now, JOB_IDLE_NANOS));
                 runners.tidy();
+                holds.recover();
             }
             feeds.values().forEach(feed -> feed.connectIfDue(now));
+            feeds.values().forEach(SpaceFeed::beat);
+            if (accounts.isBusy()) {
+                answers.execute(accounts::meter);
+            }
+            giveBackIfSuspended();
             crew.atLeast(line.places());
             refill();
         } catch (RuntimeException e) {
@@ -171,6 +223,7 @@ final class Workshop {
     void close() {
         feeds.values().forEach(SpaceFeed::close);
         runners.close();
+        accounts.meter();
         answers.shutdown();
     }
 }

@@ -125,7 +125,7 @@ class SpaceFeedTest {
                 (replica, thread, port) -> new FullLog(replica),
                 Standing.UNHEARD);
         master = SpaceClient.connect(server.address());
-        feed = new SpaceFeed(server.address(), line, job -> {}, JAVA_21, List.of(), HOLD_MILLIS);
+        feed = new SpaceFeed(server.address(), line, job -> {}, JAVA_21, List.of(), Holds.of(HOLD_MILLIS), null);
     }
 
     @AfterEach

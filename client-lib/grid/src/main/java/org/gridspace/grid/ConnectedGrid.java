@@ -86,7 +86,7 @@ final class ConnectedGrid implements HostedGrid {
                 timer,
                 callbacks(),
                 onCode,
-                network == null ? null : new JavaLookout(network, secret == null ? JobEntry.NOBODY : secret.owner()),
+                network == null ? null : new WorkerLookout(network, secret == null ? JobEntry.NOBODY : secret.owner()),
                 travel,
                 new StoredPlaces());
     }

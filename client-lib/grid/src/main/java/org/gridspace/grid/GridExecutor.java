@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -31,6 +32,14 @@ import org.jspecify.annotations.Nullable;
 public interface GridExecutor extends FirstSubmissions, AutoCloseable {
     /** The job's id, which its entries in the space have: see {@link org.gridspace.task.JobBound}. */
     UUID jobId();
+
+    /**
+     * A line for each worker that has offered, with what speaks for it, and what a quorum has checked and found; also after the job's end. Empty unless
+     * its tasks are {@linkplain JobOptions.Builder#pickWorkers granted}.
+     */
+    default List<String> explain() {
+        return List.of();
+    }
 
     /** Submits a task that returns a value. {@link RejectedExecutionException} after shutdown. */
     @Override

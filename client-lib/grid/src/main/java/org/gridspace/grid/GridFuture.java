@@ -53,6 +53,14 @@ public interface GridFuture<T extends @Nullable Object> extends Future<T>, Compl
     List<String> output();
 
     /**
+     * What has happened to it so far, a line each, for people: to whom it was granted and why, why it was taken back or run again, who agreed. Empty
+     * unless its job's tasks are {@linkplain JobOptions.Builder#pickWorkers granted}.
+     */
+    default List<String> history() {
+        return List.of();
+    }
+
+    /**
      * What the task returned, once it has ended. An interrupted thread waits on, and stays interrupted.
      *
      * @throws CompletionException with what {@link #get} would give as its cause, if the task failed

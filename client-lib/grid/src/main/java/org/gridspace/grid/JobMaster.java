@@ -23,9 +23,12 @@ import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.former.CodeCollector;
+import org.gridspace.grid.dispatch.Dispatcher;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.ResultEntry;
+import org.gridspace.job.Scheduling;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.task.heap.Mentions;
 import org.gridspace.task.heap.SharedUse;
@@ -54,6 +57,11 @@ final class JobMaster {
     private final JobReport report;
     private final ResultCollector collector;
     private final TaskInquiry inquiry;
+    private final JobThanks thanks;
+    private final Results results = new Results();
+
+    /** Null if workers help themselves. */
+    private final @Nullable GrantedTasks granted;
 
     /**
      * What the jobs of one grid share.
@@ -77,7 +85,7 @@ final class JobMaster {
             ScheduledExecutorService timer,
             Executor callbacks,
             BiConsumer<String, ClassLoader> onCode,
-            @Nullable JavaLookout lookout,
+            @Nullable WorkerLookout lookout,
             ProgramTravel travel,
             StoredPlaces places) {
         /** The same with another way for programs. */
@@ -86,11 +94,11 @@ final class JobMaster {
         }
     }
 
-    JobMaster(GridSession session, String name, JobOptions options) {
+    JobMaster(GridSession session, String name, JobOptions wanted) {
         this.session = session;
         this.client = session.client();
         this.name = name;
-        this.options = options;
+        this.options = session.lookout() == null ? withoutNeeds(wanted) : wanted;
         var shelf = new CodeShelf(job);
         long leaseMillis = options.lease().toMillis();
         this.life = new JobLife(name, this::leave);
@@ -105,6 +113,30 @@ final class JobMaster {
         this.report = new JobReport(client, job, name, this::figures, log, session.callbacks(), this::cancel);
         this.output = new JobOutput(client, job, name, options.output(), life::future, System.err, log);
         this.collector = new ResultCollector(client, job, name, this::arrived, this::broken);
+        this.thanks = new JobThanks(session);
+        this.granted = options.scheduling().isGranted()
+                ? new GrantedTasks(
+                        new Dispatcher(client, job, name, options.scheduling(), leaseMillis),
+                        results,
+                        life,
+                        session.callbacks())
+                : null;
+    }
+
+    /** Tasks that run in this process have no worker to choose, and none to doubt. */
+    private static JobOptions withoutNeeds(JobOptions options) {
+        Scheduling terms = options.scheduling();
+        var rest = new Scheduling(
+                terms.priority(),
+                JobNeeds.NONE,
+                null,
+                false,
+                terms.retries(),
+                terms.deadline(),
+                false,
+                terms.isGranted());
+        return new JobOptions(
+                options.resources(), options.sandbox(), options.lease(), options.inputs(), options.output(), rest);
     }
 
     private static UUID identity() {
@@ -161,6 +193,10 @@ final class JobMaster {
             throw new IllegalArgumentException("the task holds " + packed.bytes().length + " bytes; at most "
                     + TaskEntry.MAX_BYTES + " travel as long as one of the space's hosts is of the release before");
         }
+        if (packed.isSharing() && options.scheduling().needs().quorum() > 1) {
+            throw new IllegalArgumentException(
+                    "a task that has shared objects can't run under a quorum: each copy would change them");
+        }
         session.onCode().accept(packed.code().sha256(), future.loader());
         SubmittedTask submitted = life.admit(future);
         submitted.has(captured, mentions);
@@ -180,7 +216,10 @@ final class JobMaster {
     }
 
     /** The first task is about to be sent. */
-    private void begin() {
+    private void begin(long inputBytes) {
+        if (granted != null) {
+            granted.dispatcher().inputs(inputBytes);
+        }
         output.start(leases, options.lease().toMillis());
         collector.start();
         leases.start(session.timer(), life.unfinished());
@@ -207,6 +246,18 @@ final class JobMaster {
     private void send(SubmittedTask submitted, PackedTask packed, int java) {
         submitted.needs(java);
         report.needs(LaterTaskEntry.feature(java));
+        GrantedTasks byGrant = granted;
+        if (byGrant != null) {
+            submitted
+                    .future()
+                    .submitted(submitted.number(), inquiry, mayInterrupt -> byGrant.withdraw(submitted, mayInterrupt));
+            byGrant.send(
+                    submitted,
+                    sender.entry(submitted.number(), java, packed),
+                    LaterTaskEntry.feature(java),
+                    packed.isSharing());
+            return;
+        }
         submitted
                 .future()
                 .submitted(submitted.number(), inquiry, mayInterrupt -> withdrawal.withdraw(submitted, mayInterrupt));
@@ -241,21 +292,58 @@ final class JobMaster {
 
     /** A result came. Only the first one of a task counts: others, of workers given up too early, are dropped here. */
     private @Nullable Runnable arrived(ResultEntry result) {
+        if (granted != null) {
+            granted.arrived(result);
+            return null;
+        }
         SubmittedTask submitted = result.number == null ? null : life.finish(result.number);
         if (submitted == null) {
             return null;
         }
         life.tally().came(result.kind);
+        thanks.counted(result);
         long now = System.nanoTime();
-        return () -> reader.inTurn(result, () -> {
+        return () -> read(result, now, submitted.future(), submitted.future(), () -> life.end(submitted));
+    }
+
+    private void read(
+            ResultEntry result, long arrivedNanos, TaskFuture<?> printsTo, TaskFuture<?> into, Runnable then) {
+        reader.inTurn(result, () -> {
             try {
-                heap.catchUp(now);
-                output.complete(result, submitted.future());
-                reader.complete(submitted.future(), result);
+                heap.catchUp(arrivedNanos);
+                output.complete(result, printsTo);
+                reader.complete(into, result);
             } finally {
-                life.end(submitted);
+                then.run();
             }
         });
+    }
+
+    private final class Results implements GrantedTasks.Master {
+        @Override
+        public void read(ResultEntry result, TaskFuture<?> printsTo, TaskFuture<?> into, Runnable then) {
+            JobMaster.this.read(result, System.nanoTime(), printsTo, into, then);
+        }
+
+        @Override
+        public void counted(ResultEntry result) {
+            thanks.counted(result);
+        }
+
+        @Override
+        public void discard(ResultEntry result) {
+            reader.discard(result);
+        }
+
+        @Override
+        public GridException notWritten(Throwable failure) {
+            return JobMaster.this.notWritten(failure);
+        }
+    }
+
+    /** As {@link GridExecutor#explain}. */
+    List<String> explain() {
+        return granted == null ? List.of() : granted.dispatcher().explain();
     }
 
     private void lost(SubmittedTask submitted) {
@@ -291,7 +379,7 @@ final class JobMaster {
 
     /** Tasks that nobody has taken yet come back, in the order of their submission; all others are cancelled. */
     List<Runnable> withdrawAll() {
-        return withdrawal.withdrawAll();
+        return granted == null ? withdrawal.withdrawAll() : granted.withdrawAll();
     }
 
     /** Takes no further tasks, and cancels all that haven't ended. */
@@ -313,7 +401,10 @@ final class JobMaster {
         sender.close();
         output.stop();
         CompletableFuture<Void> last = CompletableFuture.runAsync(heap::end, session.callbacks());
-        CompletableFuture.allOf(last.thenCompose(done -> leases.cancelAll()), report.end())
+        CompletableFuture<?> grants = granted == null ? last : granted.close(name, System.err);
+        CompletableFuture<?> thanked =
+                CompletableFuture.supplyAsync(thanks::tell, session.callbacks()).thenCompose(told -> told);
+        CompletableFuture.allOf(last.thenCompose(done -> leases.cancelAll()), report.end(), grants, thanked)
                 .orTimeout(FAREWELL_MILLIS, TimeUnit.MILLISECONDS)
                 .whenComplete((done, failure) -> life.ended());
     }

@@ -6,15 +6,21 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.SharedValues;
 import org.gridspace.failure.RequestDenied;
+import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.Owner;
+import org.gridspace.job.SandboxDemand;
+import org.gridspace.job.Scheduling;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.job.TaskJava;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +40,7 @@ final class JobSender {
     private final JobOptions options;
     private final JobMaster.GridSession session;
     private final JobLeases leases;
-    private final Runnable onBegun;
+    private final LongConsumer onBegun;
     private final Consumer<Throwable> onBroken;
     private final CodeShelf shelf; // filled under order
     private final JobInputs inputs;
@@ -48,7 +54,7 @@ final class JobSender {
      * For one job.
      *
      * @param leases keeps what the job itself has in the space
-     * @param onBegun called once, when the job's entry is on its way
+     * @param onBegun called once, with the bytes of its inputs, when the job's entry is on its way
      * @param onBroken hears why something of the job itself couldn't be written, perhaps more than once
      */
     JobSender(
@@ -58,7 +64,7 @@ final class JobSender {
             JobMaster.GridSession session,
             CodeShelf shelf,
             JobLeases leases,
-            Runnable onBegun,
+            LongConsumer onBegun,
             Consumer<Throwable> onBroken) {
         this.job = job;
         this.name = name;
@@ -79,10 +85,14 @@ final class JobSender {
         synchronized (order) {
             if (!begun) {
                 List<InputEntry> stored = inputs.store(options.inputs());
-                sendStanding(jobEntry(), 0);
+                JobEntry entry = jobEntry();
+                announce(entry, task, stored);
+                sendStanding(entry, 0);
                 stored.forEach(input -> sendStanding(input, 0));
                 begun = true;
-                onBegun.run();
+                onBegun.accept(stored.stream()
+                        .mapToLong(input -> input.length == null ? 0 : input.length)
+                        .sum());
             }
             for (CodeEntry piece : shelf.shelve(task.code())) {
                 sendStanding(piece, CodeEntry.PIECE_BYTES);
@@ -138,6 +148,30 @@ final class JobSender {
         return entry;
     }
 
+    /** A program's own workers serve nobody else, and need no word of a job like any other. */
+    private void announce(JobEntry of, PackedTask first, List<InputEntry> stored) {
+        Scheduling terms = options.scheduling();
+        WorkerLookout lookout = session.lookout();
+        if (lookout != null
+                && (terms.isGranted()
+                        || options.sandbox() != SandboxDemand.PROCESS && first.java() <= LaterTaskEntry.USUAL)) {
+            lookout.needed(name, terms.isGranted() ? terms.needs() : null, options.sandbox());
+        }
+        if (terms.equals(Scheduling.STANDARD) && (lookout == null || session.travel() == ProgramTravel.LOCAL)) {
+            return;
+        }
+        AnnouncementEntry entry = AnnouncementEntry.template(job);
+        entry.user = Owner.here(owner()).name();
+        entry.attestation = Owner.attest(AnnouncementEntry.words(of));
+        entry.priority = terms.priority();
+        if (terms.isGranted()) {
+            entry.ask(terms.needs());
+            entry.code = first.code().sha256();
+            entry.inputs = stored.stream().map(input -> input.root).collect(Collectors.joining(","));
+        }
+        sendStanding(entry, 0);
+    }
+
     private String owner() {
         return session.secret() == null ? JobEntry.NOBODY : session.secret().owner();
     }
@@ -172,19 +206,25 @@ final class JobSender {
                 : Math.max(LaterTaskEntry.USUAL, java);
     }
 
-    /** Sends a task, for workers with that Java, or {@value #ANY}. */
-    CompletableFuture<SpaceLease> send(int number, int java, PackedTask packed, long leaseMillis) {
+    /** The entry of a task for workers with that Java, or {@value #ANY}. The program is told if there is none. */
+    TaskEntry entry(int number, int java, PackedTask packed) {
         TaskEntry entry = TaskEntry.template(job, number);
         entry.owner = owner();
         entry.demand(options.sandbox());
         entry.code = packed.code().sha256();
         entry.task = packed.bytes();
         entry.proof = session.secret() == null ? null : session.secret().proof(entry);
-        JavaLookout lookout = session.lookout();
+        WorkerLookout lookout = session.lookout();
         int feature = LaterTaskEntry.feature(java);
         if (feature > LaterTaskEntry.USUAL && lookout != null) {
             lookout.needed(name, feature, options.sandbox());
         }
+        return entry;
+    }
+
+    /** Sends a task for whoever takes it. */
+    CompletableFuture<SpaceLease> send(int number, int java, PackedTask packed, long leaseMillis) {
+        TaskEntry entry = entry(number, java, packed);
         Entry fitting = java == ANY ? entry : LaterTaskEntry.of(entry, java);
         return window.send(packed.bytes().length, () -> session.client().write(fitting, leaseMillis));
     }

@@ -36,9 +36,13 @@ final class JobTally {
         cancelled.incrementAndGet();
     }
 
+    static boolean hasReturned(@Nullable String kind) {
+        return RETURNED.equals(kind) || STORED.equals(kind);
+    }
+
     /** A result has come. */
     void came(@Nullable String kind) {
-        if (!RETURNED.equals(kind) && !STORED.equals(kind)) {
+        if (!hasReturned(kind)) {
             (CANCELLED.equals(kind) ? cancelled : failed).incrementAndGet();
         }
     }

@@ -4,9 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +61,6 @@ public record LocalOptions(
 
     /** Gathers options. Confined to one thread. */
     public static final class Builder {
-        private static final Pattern SIZE = Pattern.compile("(\\d{1,9})([kmg])");
 
         private final List<HostPort> network = new ArrayList<>();
         private int workers = Runtime.getRuntime().availableProcessors();
@@ -86,12 +82,7 @@ public record LocalOptions(
          * @param size as Java's {@code -Xmx} takes it: {@code 512m}, {@code 1g}
          */
         public Builder memory(String size) {
-            Matcher parts = SIZE.matcher(size.strip().toLowerCase(Locale.ROOT));
-            if (!parts.matches()) {
-                throw new IllegalArgumentException("a size is such as 512m or 1g, not '" + size + "'");
-            }
-            int shift = 10 * ("kmg".indexOf(parts.group(2)) + 1);
-            memoryBytes = Long.parseLong(parts.group(1)) << shift;
+            memoryBytes = Sizes.parse(size);
             return this;
         }
 

@@ -16,11 +16,11 @@ import org.gridspace.job.SandboxDemand;
  * @param sandbox the weakest sandbox that they may have
  * @param owner whose they are, as their entries name him
  */
-record NeededJava(int feature, SandboxDemand sandbox, String owner) {
+record NeededJava(int feature, SandboxDemand sandbox, String owner) implements WorkerLookout.Need {
     private static final String OWNER = "owner";
 
-    /** What to say of a job if none of these workers takes its tasks. */
-    Optional<String> complaint(String job, List<MemberInfo> workers) {
+    @Override
+    public Optional<String> complaint(String job, List<MemberInfo> workers) {
         Set<Integer> there = new TreeSet<>();
         Optional<OfferedJava> nearest = Optional.empty();
         for (MemberInfo worker : workers) {

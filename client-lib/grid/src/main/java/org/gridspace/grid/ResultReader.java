@@ -73,6 +73,14 @@ final class ResultReader {
         }
     }
 
+    /** Nobody will read a result: a large one goes from the hosts' disks. */
+    void discard(ResultEntry result) {
+        StoredBytes stored = ResultEntry.Kind.STORED.toString().equals(result.kind) ? stored(result) : null;
+        if (stored != null) {
+            large.drop(stored);
+        }
+    }
+
     /** The space is lost. */
     void breakOff(GridException why) {
         large.breakOff(why);

@@ -46,6 +46,11 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     }
 
     @Override
+    public List<String> explain() {
+        return master.explain();
+    }
+
+    @Override
     public UUID jobId() {
         return master.id();
     }

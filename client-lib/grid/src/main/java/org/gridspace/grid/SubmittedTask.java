@@ -30,6 +30,7 @@ final class SubmittedTask {
     private long missingSinceNanos;
     private boolean missing;
     private boolean ended;
+    private Runnable atEnd = () -> {};
 
     SubmittedTask(int number, TaskFuture<?> future) {
         this.number = number;
@@ -104,18 +105,32 @@ final class SubmittedTask {
         return !ended;
     }
 
+    /** Runs that when it's over, at once if it is. */
+    void atEnd(Runnable action) {
+        synchronized (this) {
+            if (!ended) {
+                atEnd = action;
+                return;
+            }
+        }
+        action.run();
+    }
+
     /** It's over: takes back what was said about it in the space. */
     void end() {
         PendingMatch<?> pending;
         SpaceLease word;
         Captured its;
+        Runnable last;
         synchronized (this) {
             ended = true;
+            last = atEnd;
             pending = withdrawal;
             word = control;
             its = captured;
             mentions = null;
         }
+        last.run();
         if (its != null) {
             its.end();
         }

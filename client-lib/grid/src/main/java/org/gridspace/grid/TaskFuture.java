@@ -15,6 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.task.StageTask;
 import org.gridspace.task.TaskProgress;
@@ -31,6 +32,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V> impleme
         void cancelled(boolean mayInterruptIfRunning);
     }
 
+    private static final int MAX_HISTORY = 500;
     private static final int MAX_WORKER = 100;
     private static final int MAX_OUTPUT = 1 << 20;
 
@@ -48,6 +50,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V> impleme
     private @Nullable Consumer<TaskFuture<V>> doneListener; // guarded by this, as all below
     private @Nullable Stage stage;
     private @Nullable StringBuilder printed;
+    private List<String> history = List.of();
     private boolean ended;
 
     /**
@@ -75,6 +78,20 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V> impleme
         loader = loaderOf(task);
         fixed = true;
         fixedValue = value;
+    }
+
+    private TaskFuture(TaskFuture<V> like) {
+        super(() -> {}, like.fixedValue);
+        callbacks = like.callbacks;
+        program = like.program;
+        loader = like.loader;
+        fixed = like.fixed;
+        fixedValue = like.fixedValue;
+    }
+
+    /** One that nobody waits for, into which a result is read that may not count. */
+    TaskFuture<V> twin() {
+        return new TaskFuture<>(this);
     }
 
     private static Class<?> programOf(Object task) {
@@ -142,6 +159,18 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V> impleme
             printed = new StringBuilder();
         }
         printed.append(lines, 0, Math.min(lines.length(), MAX_OUTPUT - printed.length()));
+    }
+
+    /** One more line of its {@link #history}. */
+    synchronized void happened(String line) {
+        if (history.size() < MAX_HISTORY) {
+            history = Stream.concat(history.stream(), Stream.of(line)).toList();
+        }
+    }
+
+    @Override
+    public synchronized List<String> history() {
+        return history;
     }
 
     /** The task returned this. */

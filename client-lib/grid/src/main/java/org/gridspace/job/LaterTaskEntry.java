@@ -53,22 +53,26 @@ public class LaterTaskEntry implements Entry {
     /** The same task, for sandboxes that have that Java; of a template with null, one for any. */
     public static LaterTaskEntry of(TaskEntry task, @Nullable Integer java) {
         var later = new LaterTaskEntry();
-        later.java = java;
-        later.job = task.job;
-        later.number = task.number;
-        later.subtask = task.subtask;
-        later.parent = task.parent;
-        later.root = task.root;
-        later.depth = task.depth;
-        later.owner = task.owner;
-        later.sandbox = task.sandbox;
-        later.runsAtOs = task.runsAtOs;
-        later.runsAtJvm = task.runsAtJvm;
-        later.runsAtProcess = task.runsAtProcess;
-        later.code = task.code;
-        later.task = task.task;
-        later.proof = task.proof;
+        later.become(task, java);
         return later;
+    }
+
+    final void become(TaskEntry from, @Nullable Integer needed) {
+        java = needed;
+        job = from.job;
+        number = from.number;
+        subtask = from.subtask;
+        parent = from.parent;
+        root = from.root;
+        depth = from.depth;
+        owner = from.owner;
+        sandbox = from.sandbox;
+        runsAtOs = from.runsAtOs;
+        runsAtJvm = from.runsAtJvm;
+        runsAtProcess = from.runsAtProcess;
+        code = from.code;
+        task = from.task;
+        proof = from.proof;
     }
 
     /** The feature version that such a number stands for. */

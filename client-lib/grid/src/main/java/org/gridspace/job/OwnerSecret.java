@@ -154,6 +154,11 @@ public final class OwnerSecret {
                 bytes(task.task));
     }
 
+    /** The code over thanks: to whom, for how much, and when. */
+    public byte[] proof(ThanksEntry thanks) {
+        return mac("thanks", text(thanks.giver), text(thanks.millis + " " + thanks.atMillis));
+    }
+
     /** The code over a result: whose it is, how the task ended, and that value. */
     byte[] proof(ResultEntry result, byte[] value) {
         return mac("result", id(result.job), text(String.valueOf(result.number)), text(result.kind), value);

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
@@ -174,6 +175,10 @@ public final class Membership {
     /** By this machine's clock. */
     public Instant now() {
         return clock.instant();
+    }
+
+    PrivateKey privateKey() {
+        return key.getPrivate();
     }
 
     /** Shows the present certificate. */

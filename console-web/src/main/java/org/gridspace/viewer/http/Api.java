@@ -19,6 +19,7 @@ import org.gridspace.viewer.sight.Changes;
 import org.gridspace.viewer.sight.Entries;
 import org.gridspace.viewer.sight.Overview;
 import org.gridspace.viewer.sight.Permission;
+import org.gridspace.viewer.sight.ShareLine;
 import org.gridspace.viewer.sight.SpaceSight;
 import org.gridspace.viewer.sight.WholeField;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,8 @@ final class Api {
     CompletableFuture<?> get(List<String> path, @Nullable Login who) throws IOException {
         if (path.equals(List.of("spaces"))) {
             return done(Map.of("spaces", sights.names(), "commandOptions", sights.commandOptions()));
+        } else if (path.equals(List.of("shares"))) {
+            return done(Map.of("shares", ShareLine.ofAll(sights.workers())));
         } else if (path.size() == 2 && path.get(0).equals("filters")) {
             return done(filters.named(path.get(1)));
         } else if (path.size() < 2 || !path.get(0).equals("spaces")) {

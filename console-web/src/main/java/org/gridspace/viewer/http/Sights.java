@@ -17,6 +17,7 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.server.access.Right;
+import org.gridspace.viewer.sight.GridWorker;
 import org.gridspace.viewer.sight.SpaceRights;
 import org.gridspace.viewer.sight.SpaceSight;
 import org.gridspace.viewer.sight.Spaces;
@@ -107,6 +108,10 @@ final class Sights implements AutoCloseable {
 
     List<String> names() {
         return spaces.names();
+    }
+
+    List<GridWorker> workers() {
+        return spaces.workers();
     }
 
     /** What a command needs to find the same spaces. */

@@ -18,6 +18,7 @@ import org.gridspace.job.SandboxDemand;
  * @param owner whose tasks it runs otherwise; empty if it doesn't say
  * @param missing what keeps it from a stronger sandbox; maybe empty
  * @param javas on what it runs tasks, if it says so
+ * @param attributes all that its registration says
  */
 public record GridWorker(
         String address,
@@ -26,7 +27,8 @@ public record GridWorker(
         boolean isOpen,
         String owner,
         String missing,
-        List<OfferedJava> javas) {
+        List<OfferedJava> javas,
+        Map<String, String> attributes) {
     /** Copies the list. */
     public GridWorker {
         javas = List.copyOf(javas);
@@ -44,7 +46,8 @@ public record GridWorker(
                 !attributes.getOrDefault("accepts", "all").equals("own"),
                 attributes.getOrDefault("owner", ""),
                 attributes.getOrDefault("missing", ""),
-                OfferedJava.of(attributes));
+                OfferedJava.of(attributes),
+                attributes);
     }
 
     /** What it is for tasks that need this Java, by its feature version; empty if it can't run them. */
@@ -54,7 +57,8 @@ public record GridWorker(
                 : javas.stream()
                         .filter(its -> its.feature() >= java) // later ones have later tasks
                         .findFirst()
-                        .map(its -> new GridWorker(address, slots, its.level(), its.isOpen(), owner, missing, javas));
+                        .map(its -> new GridWorker(
+                                address, slots, its.level(), its.isOpen(), owner, missing, javas, attributes));
     }
 
     /** Whether it runs tasks of that owner. */

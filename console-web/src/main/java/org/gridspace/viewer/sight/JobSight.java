@@ -15,7 +15,9 @@ import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.StatusEntry;
@@ -42,6 +44,7 @@ public final class JobSight {
     private static final class Known {
         private @Nullable JobEntry entry;
         private @Nullable StatusEntry status;
+        private @Nullable JobNeeds needs;
     }
 
     /**
@@ -53,10 +56,12 @@ public final class JobSight {
     public List<JobLine> lines(long now) throws Exception {
         var space = new RemoteSpace(address);
         var known = new LinkedHashMap<UUID, Known>();
-        List<Query<? extends Entry>> all = List.of(Query.of(JobEntry.class), Query.of(StatusEntry.class));
+        List<Query<? extends Entry>> all =
+                List.of(Query.of(JobEntry.class), Query.of(StatusEntry.class), Query.of(AnnouncementEntry.class));
         try (Stream<Entry> entries = space.typed().contents(all)) {
-            entries.limit(2 * MOST).forEach(entry -> note(entry, known));
+            entries.limit(3 * MOST).forEach(entry -> note(entry, known));
         }
+        known.values().removeIf(its -> its.entry == null && its.status == null);
         HeldTasks held = known.isEmpty() ? null : held(space);
         List<JobLine> lines = new ArrayList<>();
         known.forEach((job, its) -> lines.add(line(job, its, held == null ? -1 : held.of(job), now)));
@@ -70,6 +75,9 @@ public final class JobSight {
             known.computeIfAbsent(job.job, id -> new Known()).entry = job;
         } else if (entry instanceof StatusEntry status && status.job != null) {
             known.computeIfAbsent(status.job, id -> new Known()).status = status;
+        } else if (entry instanceof AnnouncementEntry announcement && announcement.job != null) {
+            known.computeIfAbsent(announcement.job, id -> new Known()).needs =
+                    announcement.needs().orElse(null);
         }
     }
 
@@ -110,14 +118,17 @@ public final class JobSight {
                 waiting,
                 count(status.failed, isTold),
                 count(status.cancelled, isTold),
-                waiting > 0 && running == 0 && known.entry != null ? why(waiting, known.entry, status) : null);
+                waiting > 0 && running == 0 && known.entry != null
+                        ? why(waiting, known.entry, status, known.needs)
+                        : null);
     }
 
-    private String why(int waiting, JobEntry job, StatusEntry status) {
+    private String why(int waiting, JobEntry job, StatusEntry status, @Nullable JobNeeds needs) {
         var demand = new TaskWait.Demand(
                 Objects.requireNonNullElse(status.java, LaterTaskEntry.USUAL),
                 SandboxDemand.of(String.valueOf(job.sandbox)).orElse(SandboxDemand.PROCESS),
-                String.valueOf(job.owner));
+                String.valueOf(job.owner),
+                needs);
         String wait = Amounts.count(waiting, "task waits", "tasks wait");
         TaskWait cause = TaskWait.of(wait, 0, demand, workers);
         return cause.says() + " " + cause.more();

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
@@ -14,6 +15,7 @@ import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 import org.gridspace.job.ControlEntry;
+import org.gridspace.job.GrantedTaskEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OutputEntry;
@@ -27,6 +29,10 @@ import org.gridspace.viewer.words.Verdict;
 
 /** Why a master has no result yet, and why a worker has no task: that lies with tasks and workers, and not with the template that waits. Immutable. */
 final class TaskSight {
+    /** Of the entries of tasks. */
+    static final Set<String> CLASSES =
+            Set.of(TaskEntry.class.getName(), LaterTaskEntry.class.getName(), GrantedTaskEntry.class.getName());
+
     private static final String JOB = "job";
 
     private final Spaces spaces;
@@ -78,8 +84,7 @@ final class TaskSight {
         boolean waits = found.asked().number() != 0;
         if (found.fits() > 0) {
             return CompletableFuture.completedFuture(explainer.verdict());
-        } else if (waits
-                && (className.equals(TaskEntry.class.getName()) || className.equals(LaterTaskEntry.class.getName()))) {
+        } else if (waits && CLASSES.contains(className)) {
             return CompletableFuture.completedFuture(explainer.because(
                     Verdict.OK,
                     found.there() == 0

@@ -1,9 +1,13 @@
 package org.gridspace.viewer.sight;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.viewer.words.Amounts;
 import org.gridspace.viewer.words.Verdict;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why tasks that nobody has taken wait: it's the workers. Immutable.
@@ -19,8 +23,17 @@ record TaskWait(String level, String says, String more) {
      * @param java the oldest Java that they run on, by its feature version
      * @param level the weakest sandbox that they may have
      * @param owner whose they are, as their entries name him
+     * @param needs null unless they are granted
      */
-    record Demand(int java, SandboxDemand level, String owner) {}
+    record Demand(
+            int java,
+            SandboxDemand level,
+            String owner,
+            @Nullable JobNeeds needs) {
+        Demand(int java, SandboxDemand level, String owner) {
+            this(java, level, owner, null);
+        }
+    }
 
     /**
      * Looks at the workers of the grid.
@@ -55,6 +68,19 @@ record TaskWait(String level, String says, String more) {
                             + (strong.size() == 1 ? "the only one runs" : "all " + strong.size() + " run")
                             + " only tasks of the user who started it.",
                     "“gridspace worker --sandbox " + strong.get(0).level() + "” starts one that runs anybody's.");
+        }
+        List<Map<String, String>> willing = strong.stream()
+                .filter(worker -> worker.accepts(demand.owner()))
+                .map(GridWorker::attributes)
+                .toList();
+        Optional<String> unmet = Optional.ofNullable(demand.needs()).flatMap(needs -> needs.unmetBy(willing));
+        if (unmet.isPresent()) {
+            return bad(wait + " " + unmet.get() + ".", "The job's options demand that.");
+        } else if (willing.stream().allMatch(worker -> worker.containsKey(JobNeeds.RESTING))) {
+            return new TaskWait(
+                    Verdict.OK,
+                    wait + " until a machine is free.",
+                    "The first worker rests, as " + willing.get(0).get(JobNeeds.RESTING) + ".");
         }
         int slots = strong.stream().mapToInt(GridWorker::slots).sum();
         return new TaskWait(

@@ -3,15 +3,12 @@ package org.gridspace.viewer.sight;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
-import org.gridspace.job.LaterTaskEntry;
-import org.gridspace.job.TaskEntry;
 
 /** Transactions that have kept entries from others for a while, the oldest first. */
 final class TransactionSight {
@@ -20,9 +17,8 @@ final class TransactionSight {
     private static final int MOST_SHOWN = 8;
     private static final long USUAL_MILLIS = 3_000;
     /** Workers hold the tasks that they run: that's how it should be. */
-    private static final Set<String> HELD_WHILE_RUN = Set.of(TaskEntry.class.getName(), LaterTaskEntry.class.getName());
-
     private final SpaceClient space;
+
     private final Names names;
     private final long now;
 
@@ -47,7 +43,7 @@ final class TransactionSight {
         var lines = new ArrayList<TransactionLine>();
         for (Answer.Transaction each : old) {
             Kept kept = kept(each);
-            if (!HELD_WHILE_RUN.contains(kept.className) && lines.size() < MOST_SHOWN) {
+            if (!TaskSight.CLASSES.contains(kept.className) && lines.size() < MOST_SHOWN) {
                 lines.add(line(each, kept));
             }
         }

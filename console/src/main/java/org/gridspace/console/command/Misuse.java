@@ -14,11 +14,6 @@ final class Misuse {
         return new CommandFailed(ExitCode.USAGE, message);
     }
 
-    /** {@code what} is promised for a later version and asked for now. */
-    static CommandFailed notYet(String what) {
-        return of(what + " is not available yet");
-    }
-
     /** What {@code make} makes of values from the command line; what it refuses is told as a mistake. */
     static <T> T told(Supplier<T> make) {
         try {

@@ -31,7 +31,6 @@ import picocli.CommandLine.Option;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class WorkerCommand extends GridCommand {
     private static final String AUTO = "auto";
-    private static final String ALWAYS = "always";
 
     @Mixin
     private NetworkOptions network;
@@ -51,12 +50,8 @@ public final class WorkerCommand extends GridCommand {
             description = "How many tasks run at a time. Default: one a processor.")
     private @Nullable Integer slots;
 
-    @Option(
-            names = "--when",
-            paramLabel = "always|idle",
-            defaultValue = ALWAYS,
-            description = "When to take tasks; only always is available yet. Default: ${DEFAULT-VALUE}.")
-    private String when;
+    @Mixin
+    private LendingOptions lending;
 
     @Option(
             names = "--sandbox",
@@ -82,7 +77,6 @@ public final class WorkerCommand extends GridCommand {
     public Integer call() throws Exception {
         ProcessGuard.watch("worker");
         GridNetwork grid = network.network();
-        checkWhen();
         SandboxLevel level = level();
         Path file = policy == null ? PolicyPlace.standard() : policy;
         WorkerConfig config = config(grid, file, level);
@@ -98,20 +92,11 @@ public final class WorkerCommand extends GridCommand {
     }
 
     private WorkerConfig config(GridNetwork grid, Path file, @Nullable SandboxLevel level) {
-        WorkerConfig config = WorkerConfig.of(grid, file).withSandbox(level);
+        WorkerConfig config = WorkerConfig.of(grid, file).withSandbox(level).withLending(lending.lending());
         Integer count = slots;
         WorkerConfig counted = count == null ? config : Misuse.told(() -> config.withSlots(count));
         String size = memory;
         return size == null ? counted : Misuse.told(() -> counted.withMemory(MachineMemory.parse(size)));
-    }
-
-    private void checkWhen() {
-        if (when.equals("idle")) {
-            throw Misuse.notYet("--when idle");
-        }
-        if (!when.equals(ALWAYS)) {
-            throw Misuse.of("--when " + when + ": always or idle");
-        }
     }
 
     private @Nullable SandboxLevel level() {

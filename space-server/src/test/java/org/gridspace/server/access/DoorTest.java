@@ -12,9 +12,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import net.jini.core.discovery.LookupLocator;
+import org.gridspace.keys.Attestation;
 import org.gridspace.keys.DoorSocket;
 import org.gridspace.keys.Joining;
 import org.gridspace.keys.KeyDesk;
@@ -93,6 +95,19 @@ class DoorTest {
         assertThatThrownBy(() -> enter(keys, tracker))
                 .isInstanceOf(NotAdmitted.class)
                 .hasMessageContaining(words);
+    }
+
+    @Test
+    void attestation_ofOtherWordsAnotherGridOrARevokedMember_namesNobody() throws Exception {
+        byte[] adas = Attestation.of(grid.member("ada", Role.USER), "job 1");
+        byte[] foreign = Attestation.of(new KeyedGrid(folder.resolve("elsewhere")).admin(), "job 1");
+        assertThat(Attestation.signer(grid.admin(), "job 1", adas).owner()).isEqualTo("ada");
+        assertThat(Attestation.signer(grid.admin(), "job 2", adas)).isNull();
+        assertThat(Attestation.signer(grid.admin(), "job 1", foreign)).isNull();
+        assertThat(Attestation.signer(grid.admin(), "job 1", Arrays.copyOf(adas, 100)))
+                .isNull();
+        grid.authority().revoke("ada");
+        assertThat(Attestation.signer(grid.admin(), "job 1", adas)).isNull();
     }
 
     @Test

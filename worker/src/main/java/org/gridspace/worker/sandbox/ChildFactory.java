@@ -14,6 +14,7 @@ final class ChildFactory extends BasePooledObjectFactory<Child> {
     private final Starter starter;
     private final Guardian guardian;
     private final Path folder;
+    private final Priority priority;
     private final ChildContext context;
 
     /**
@@ -21,7 +22,9 @@ final class ChildFactory extends BasePooledObjectFactory<Child> {
      *
      * @param folder for temporary files of children that have no mounts of their own
      */
-    ChildFactory(LaunchPlan plan, Starter starter, Guardian guardian, Path folder, ChildContext context) {
+    ChildFactory(
+            LaunchPlan plan, Starter starter, Guardian guardian, Path folder, ChildContext context, Priority priority) {
+        this.priority = priority;
         this.plan = plan;
         this.starter = starter;
         this.guardian = guardian;
@@ -34,7 +37,8 @@ final class ChildFactory extends BasePooledObjectFactory<Child> {
         guardian.watch();
         long number = guardian.nextChild();
         Path scratch = scratch(number);
-        Process process = starter.start(plan.directory(), plan.command(guardian.mark(number), scratch));
+        Process process =
+                starter.start(plan.directory(), priority.around(plan.command(guardian.mark(number), scratch)));
         ChildContext own = context;
         if (isOutside(scratch)) {
             process.onExit().thenAccept(ended -> delete(scratch));
@@ -44,6 +48,7 @@ final class ChildFactory extends BasePooledObjectFactory<Child> {
         boolean ready = false;
         try {
             child.begin();
+            priority.settle(process);
             ready = true;
             return child;
         } catch (ChildDied e) {

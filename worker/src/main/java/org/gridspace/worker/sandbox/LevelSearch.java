@@ -77,7 +77,7 @@ final class LevelSearch {
             LaunchPlan plan = plan(level);
             Optional<String> problem = Prober.problem(
                     plan,
-                    resources.factory(plan, context),
+                    resources.factory(plan, context, Priority.USUAL),
                     profile,
                     network,
                     resources.folder().path());

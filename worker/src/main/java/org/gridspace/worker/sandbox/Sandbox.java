@@ -71,7 +71,7 @@ public final class Sandbox implements AutoCloseable {
         config.setMinEvictableIdleDuration(times.oldest());
         config.setNumTestsPerEvictionRun(-1);
         config.setJmxEnabled(false);
-        this.factory = resources.factory(found.plan(), context);
+        this.factory = resources.factory(found.plan(), context, resources.priority());
         this.pool = new GenericObjectPool<>(factory, config);
         long pause = times.check().toMillis();
         refill.scheduleWithFixedDelay(this::tidy, pause, pause, TimeUnit.MILLISECONDS);
@@ -112,7 +112,7 @@ public final class Sandbox implements AutoCloseable {
                 config.demanded(),
                 times,
                 image,
-                null,
+                SandboxResources.open(null, config.priority()),
                 childBytes -> Capacity.of(config.slots(), config.maxChildren(), childBytes, config.memory()));
     }
 
@@ -131,7 +131,7 @@ public final class Sandbox implements AutoCloseable {
                 level,
                 SpareTimes.STANDARD,
                 image,
-                inputs(),
+                SandboxResources.open(inputs(), resources.priority()),
                 childBytes -> new Capacity(capacity.children(), 0, childBytes));
     }
 
@@ -145,10 +145,9 @@ public final class Sandbox implements AutoCloseable {
             @Nullable SandboxLevel demanded,
             SpareTimes times,
             @Nullable SandboxImage image,
-            @Nullable Path inputs,
+            SandboxResources resources,
             Sizing sizing)
             throws PolicyProblem, IOException {
-        SandboxResources resources = SandboxResources.open(inputs);
         Runnable undo = resources::close;
         try {
             Sandbox sandbox = started(profile, demanded, times, image, resources, sizing);

@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  *     may be alive
  * @param memory the most memory in bytes that all children together may take, blank spares included; see {@link
  *     Sandbox#children}
+ * @param priority what children get beside other programs
  */
-public record SandboxConfig(Path policyFile, @Nullable SandboxLevel demanded, int slots, int maxChildren, long memory) {
+public record SandboxConfig(
+        Path policyFile, @Nullable SandboxLevel demanded, int slots, int maxChildren, long memory, Priority priority) {
     /** Checks the bounds. */
     public SandboxConfig {
         if (slots < 1 || maxChildren < slots || maxChildren > 1_000) {
@@ -24,6 +26,11 @@ public record SandboxConfig(Path policyFile, @Nullable SandboxLevel demanded, in
         if (memory < 1) {
             throw new IllegalArgumentException("a ceiling of " + memory + " bytes of memory");
         }
+    }
+
+    /** At the usual priority. */
+    public SandboxConfig(Path policyFile, @Nullable SandboxLevel demanded, int slots, int maxChildren, long memory) {
+        this(policyFile, demanded, slots, maxChildren, memory, Priority.USUAL);
     }
 
     /** Without a ceiling on memory. */

@@ -13,25 +13,26 @@ import org.jspecify.annotations.Nullable;
  * @param guardian ends them when this process can't
  * @param watch ends what takes too long
  */
-record SandboxResources(WorkFolder folder, Path inputs, Starter starter, Guardian guardian, Watch watch)
+record SandboxResources(
+        WorkFolder folder, Path inputs, Starter starter, Guardian guardian, Watch watch, Priority priority)
         implements AutoCloseable {
     /** @param inputs where another sandbox has them for this one, too; null for a folder of its own */
-    static SandboxResources open(@Nullable Path inputs) throws IOException {
+    static SandboxResources open(@Nullable Path inputs, Priority priority) throws IOException {
         WorkFolder folder = WorkFolder.planned();
         Guardian guardian = Guardian.of(folder.path()); // first: a process that is killed now leaves nothing either
         try {
             folder.create();
             return new SandboxResources(
-                    folder, inputs == null ? folder.inputs() : inputs, new Starter(), guardian, new Watch());
+                    folder, inputs == null ? folder.inputs() : inputs, new Starter(), guardian, new Watch(), priority);
         } catch (IOException e) {
             guardian.close();
             throw e;
         }
     }
 
-    ChildFactory factory(LaunchPlan plan, ChildContext context) {
+    ChildFactory factory(LaunchPlan plan, ChildContext context, Priority its) {
         return new ChildFactory(
-                plan, starter, guardian, folder.path(), context.granting(seenInputs(plan.level()), "read"));
+                plan, starter, guardian, folder.path(), context.granting(seenInputs(plan.level()), "read"), its);
     }
 
     /** What children at that level call the folder for inputs. */

@@ -1,0 +1,84 @@
+package org.gridspace.client;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.gridspace.client.session.EventReceiver;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.failure.EntryUnusable;
+import org.gridspace.vocabulary.EventKind;
+import org.gridspace.vocabulary.MatchKind;
+import org.jspecify.annotations.Nullable;
+
+/** Looks at what a space has by queries, over the session of one {@link SpaceClient}, and never waits. Thread-safe. */
+public final class Survey {
+    private static final Logger LOG = System.getLogger(Survey.class.getName());
+    private static final long CONTENTS_MILLIS = 60_000;
+
+    private final SpaceClient client;
+
+    /** By that client. */
+    public Survey(SpaceClient client) {
+        this.client = client;
+    }
+
+    /** Up to {@code most} entries that match any of some queries, the oldest first; without those that this process can't read. */
+    public <T> CompletableFuture<List<T>> all(Collection<? extends Query<? extends T>> queries, int most) {
+        Queries<T> wanted = Queries.of(queries);
+        return client.contentsPacked(wanted.templates(), CONTENTS_MILLIS, most, 0)
+                .thenCompose(open -> rest(open, open.first(), wanted, new ArrayList<>())
+                        .whenComplete((all, failure) -> {
+                            SpaceLease lease = open.lease();
+                            if (lease != null) {
+                                lease.cancelAsync();
+                            }
+                        }));
+    }
+
+    private static <T> CompletableFuture<List<T>> rest(
+            OpenContents open, OpenContents.Page page, Queries<T> wanted, List<T> found) {
+        long last = 0;
+        for (OpenContents.Item item : page.items()) {
+            last = item.entryId();
+            try {
+                found.add(wanted.unpack(item.entry()));
+            } catch (EntryUnusable e) {
+                LOG.log(Level.DEBUG, "an entry is left out", e);
+            }
+        }
+        return page.last() || page.items().isEmpty() || found.size() >= open.maxEntries()
+                ? CompletableFuture.completedFuture(found)
+                : open.after(last).thenCompose(next -> rest(open, next, wanted, found));
+    }
+
+    /** Reads an entry that matches, as soon as there is one. */
+    public PendingMatch<PackedEntry> awaitAny(Query<?> query) {
+        return client.matchPacked(MatchKind.READ, query.template(), Long.MAX_VALUE, 0, null);
+    }
+
+    /**
+     * Tells that an entry which matches was written, until the lease is cancelled.
+     *
+     * @param ended is run if nothing more can be told
+     */
+    public CompletableFuture<SpaceLease> watch(
+            Collection<? extends Query<?>> queries, Runnable written, Runnable ended) {
+        var receiver = new EventReceiver() {
+            @Override
+            public void receive(long registration, long number, boolean visibility, @Nullable PackedEntry entry) {
+                written.run();
+            }
+
+            @Override
+            public void ended(Exception reason) {
+                ended.run();
+            }
+        };
+        return client.registerPacked(
+                        EventKind.VISIBLE, Queries.<Object>of(queries).templates(), Long.MAX_VALUE, receiver, 0)
+                .thenApply(Registration::lease);
+    }
+}

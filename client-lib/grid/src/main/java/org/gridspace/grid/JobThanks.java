@@ -1,0 +1,97 @@
+package org.gridspace.grid;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.job.JobNeeds;
+import org.gridspace.job.Owner;
+import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.ThanksEntry;
+
+/** Tells this owner's workers who else's have worked for a job, and how long. Costs nothing while none has for a second. Thread-safe. */
+final class JobThanks {
+    private static final long LEAST_MILLIS = 1_000;
+    private static final long EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MOST_WORKERS = 10_000;
+
+    private final JobMaster.GridSession session;
+    private Map<String, Long> given = new HashMap<>(); // guarded by this, as the next two
+    private long allMillis;
+    private long sinceNanos = System.nanoTime();
+
+    JobThanks(JobMaster.GridSession session) {
+        this.session = session;
+    }
+
+    /** A result counts. Only strangers' workers say how long they took. */
+    void counted(ResultEntry result) {
+        if (result.ranMillis != null
+                && result.worker != null
+                && JobTally.hasReturned(result.kind)
+                && add(result.worker, result.ranMillis)) {
+            session.callbacks().execute(this::tell);
+        }
+    }
+
+    /** Answers whether it's time to tell. */
+    private synchronized boolean add(String worker, long claimedMillis) {
+        long millis = Math.max(0, Math.min(claimedMillis, Integer.MAX_VALUE));
+        if (given.size() < MOST_WORKERS) {
+            given.merge(worker, millis, Long::sum);
+            allMillis += millis;
+        }
+        return allMillis >= LEAST_MILLIS && System.nanoTime() - sinceNanos > EVERY_NANOS;
+    }
+
+    /** Writes what has gathered, if this owner has a worker that can give it back. Asks a tracker, and waits for that. */
+    CompletableFuture<?> tell() {
+        Map<String, Long> byWorker;
+        long passedMillis;
+        synchronized (this) {
+            if (allMillis < LEAST_MILLIS) {
+                return CompletableFuture.completedFuture(null);
+            }
+            byWorker = given;
+            passedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
+            given = new HashMap<>();
+            allMillis = 0;
+            sinceNanos = System.nanoTime();
+        }
+        OwnerSecret secret = session.secret();
+        WorkerLookout lookout = session.lookout();
+        List<MemberInfo> workers = secret == null || lookout == null ? List.of() : lookout.workers();
+        if (secret == null
+                || workers.stream()
+                        .noneMatch(worker ->
+                                secret.owner().equals(worker.attributes().get("owner")))) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Map<Owner, Long> byOwner = new HashMap<>();
+        for (MemberInfo worker : workers) {
+            // No worker has worked longer than its slots have had time.
+            long most = passedMillis * JobNeeds.number(worker.attributes(), "slots");
+            long millis = Math.min(byWorker.getOrDefault(worker.id().toString(), 0L), most);
+            if (millis > 0) {
+                byOwner.merge(Owner.of(worker.attributes().get(Owner.ATTRIBUTE)), millis, Long::sum);
+            }
+        }
+        byOwner.remove(Owner.UNPROVEN);
+        return CompletableFuture.allOf(byOwner.entrySet().stream()
+                .map(each ->
+                        session.client().write(entry(secret, each.getKey(), each.getValue()), ThanksEntry.LEASE_MILLIS))
+                .toArray(CompletableFuture[]::new));
+    }
+
+    private static ThanksEntry entry(OwnerSecret secret, Owner giver, long millis) {
+        ThanksEntry entry = ThanksEntry.template(secret.owner());
+        entry.giver = giver.told();
+        entry.millis = millis;
+        entry.atMillis = System.currentTimeMillis();
+        entry.proof = secret.proof(entry);
+        return entry;
+    }
+}

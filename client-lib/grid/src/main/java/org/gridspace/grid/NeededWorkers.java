@@ -1,0 +1,36 @@
+package org.gridspace.grid;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.job.JobNeeds;
+import org.gridspace.job.SandboxDemand;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a job demands of workers beside a Java. Immutable.
+ *
+ * @param needs null if any worker may take its tasks
+ * @param owner whose they are, as their entries name him
+ */
+record NeededWorkers(@Nullable JobNeeds needs, SandboxDemand sandbox, String owner) implements WorkerLookout.Need {
+    @Override
+    public Optional<String> complaint(String job, List<MemberInfo> workers) {
+        List<Map<String, String>> fit =
+                workers.stream().map(MemberInfo::attributes).filter(this::takes).toList();
+        String wait = "tasks of job " + job + " wait ";
+        if (fit.isEmpty()) {
+            return Optional.of(wait + "for a worker that runs this owner's tasks at the sandbox level " + sandbox
+                    + " or above, and its grid has none");
+        }
+        return needs == null ? Optional.empty() : needs.unmetBy(fit).map(why -> wait + why);
+    }
+
+    private boolean takes(Map<String, String> worker) {
+        return SandboxDemand.of(worker.getOrDefault("sandbox", ""))
+                        .filter(sandbox::isMetBy)
+                        .isPresent()
+                && (!"own".equals(worker.get("accepts")) || owner.equals(worker.get("owner")));
+    }
+}

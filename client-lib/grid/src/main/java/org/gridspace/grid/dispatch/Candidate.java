@@ -1,0 +1,145 @@
+package org.gridspace.grid.dispatch;
+
+import java.util.ArrayList;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.job.OfferEntry;
+import org.jspecify.annotations.Nullable;
+
+/** A worker that has offered, by its last offer and by what this job has seen of it. Its figures are a stranger's words, and are bounded. */
+final class Candidate {
+    private static final int MOST_PLACES = 1_000;
+    private static final int SHORT_NAME = 8;
+    private static final long SHORT_MILLIS = 100;
+    private static final int AHEAD_PER_SLOT = 4;
+    private static final double CODE_MILLIS = 500;
+    private static final double BYTES_A_MILLI = 100_000;
+
+    private final String worker;
+    private final Reputation reputation;
+    private OfferEntry offer;
+    private boolean isPresent = true;
+    private int granted;
+    private int done;
+    private int recalled;
+    private double seenMillis;
+
+    Candidate(String worker, Reputation reputation, OfferEntry offer) {
+        this.worker = worker;
+        this.reputation = reputation;
+        this.offer = offer;
+    }
+
+    String worker() {
+        return worker;
+    }
+
+    Reputation reputation() {
+        return reputation;
+    }
+
+    /** Its offer as it stands; null if it has none any more. */
+    void offers(@Nullable OfferEntry latest) {
+        isPresent = latest != null;
+        offer = latest == null ? offer : latest;
+    }
+
+    /** Whether it may be granted anything. */
+    boolean isWilling() {
+        return isPresent && !reputation.isShutOut();
+    }
+
+    boolean runs(int java) {
+        return bounded(offer.java, MOST_PLACES) >= java;
+    }
+
+    private static int bounded(@Nullable Number number, int most) {
+        return number == null ? 0 : (int) Math.max(0, Math.min(most, number.longValue()));
+    }
+
+    /** How many of the job's tasks it runs at a time, of which each takes so many slots. */
+    private int places(int slotsEach) {
+        int slots = bounded(offer.slots, MOST_PLACES);
+        return Math.max(1, slots / slotsEach + bounded(offer.places, MOST_PLACES) - slots);
+    }
+
+    /** Whether it can be granted one more. Of short tasks it has some in store, so that no slot waits for the master. */
+    boolean hasRoom(int slotsEach) {
+        int ahead = done > 0 && slotsEach == 1 && millis(0) < SHORT_MILLIS
+                ? AHEAD_PER_SLOT * bounded(offer.slots, MOST_PLACES)
+                : 0;
+        return isWilling() && granted < (reputation.isSuspect() ? 1 : places(slotsEach) + ahead);
+    }
+
+    /** Whether it would begin with one at once. */
+    boolean isIdle(int slotsEach) {
+        return hasRoom(slotsEach) && granted + bounded(offer.others, MOST_PLACES) < places(slotsEach);
+    }
+
+    /** How long a task takes there; that of others as long as it has had none. */
+    private double millis(double otherwise) {
+        if (offer.taskMillis == null) {
+            return done == 0 ? otherwise : seenMillis;
+        }
+        return done == 0
+                ? bounded(offer.taskMillis, Integer.MAX_VALUE)
+                : Math.min(seenMillis, bounded(offer.taskMillis, Integer.MAX_VALUE));
+    }
+
+    /**
+     * In how many milliseconds the result of one more task is to be expected: what it has to fetch, the tasks before, and the task itself; more for its
+     * load, and for each time that it has let somebody down.
+     */
+    double expectedMillis(double usualMillis, long inputBytes) {
+        double before = (double) (granted + bounded(offer.others, MOST_PLACES)) / places(1);
+        long held = offer.inputBytes == null ? 0 : Math.max(0, offer.inputBytes);
+        double fetching = done > 0
+                ? 0
+                : (Boolean.TRUE.equals(offer.hasCode) ? 0 : CODE_MILLIS)
+                        + Math.max(0, inputBytes - held) / BYTES_A_MILLI;
+        double doubt = (1 + (recalled + bounded(offer.lost, 10)) / 10.0) * (reputation.isSuspect() ? 10 : 1);
+        return (fetching + (1 + before) * (1 + millis(usualMillis)) * Math.max(1, bounded(offer.load, 400) / 100.0))
+                * doubt;
+    }
+
+    void grant() {
+        granted++;
+    }
+
+    /** A result has come, so long after its grant. */
+    void answered(long millis) {
+        granted--;
+        seenMillis = done++ == 0 ? millis : (3 * seenMillis + millis) / 4;
+    }
+
+    /** A grant has ended without one; by its fault, or not. */
+    void gaveBack(boolean isFault) {
+        granted--;
+        recalled += isFault ? 1 : 0;
+    }
+
+    /** What speaks for it and against it. */
+    String reasons(long inputBytes) {
+        var parts = new ArrayList<String>();
+        parts.add(granted + bounded(offer.others, MOST_PLACES) + " of " + places(1) + " slots taken");
+        parts.add("load " + bounded(offer.load, 10_000) + " %");
+        parts.add(done == 0 && offer.taskMillis == null ? "no task so far" : Math.round(millis(0)) + " ms a task");
+        parts.add(done > 0 || Boolean.TRUE.equals(offer.hasCode) ? "has the code" : "lacks the code");
+        if (inputBytes > 0) {
+            parts.add(offer.inputBytes != null && offer.inputBytes >= inputBytes ? "has the inputs" : "lacks inputs");
+        }
+        parts.add("has lost " + Math.max(recalled, bounded(offer.lost, Integer.MAX_VALUE)));
+        return String.join(", ", parts);
+    }
+
+    /** One line for people. */
+    String standing(long inputBytes) {
+        return this + ": " + done + " results; " + (isPresent ? reasons(inputBytes) : "offers no more");
+    }
+
+    @Override
+    public String toString() {
+        return "worker "
+                + DeathCertificate.cleaned(worker.substring(0, Math.min(SHORT_NAME, worker.length())), SHORT_NAME)
+                + " of " + reputation.owner();
+    }
+}

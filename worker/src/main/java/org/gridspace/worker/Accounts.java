@@ -1,0 +1,113 @@
+package org.gridspace.worker;
+
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.gridspace.job.Owner;
+import org.gridspace.job.ThanksEntry;
+import org.gridspace.worker.share.Ledger;
+
+/** Brings into a worker's {@link Ledger} what jobs use, and what others have given. Thread-safe. */
+final class Accounts {
+    /** A task that only sleeps keeps a slot from others: it counts for so many times less than one that computes. */
+    private static final int SLEEP_DISCOUNT = 4;
+
+    /** Shorter tasks are too many to be told one by one, and too short to matter. */
+    private static final long TOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private static final long MOST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final double MILLI = 1e6;
+
+    private final Ledger ledger;
+    private final TaskLine line;
+    private final Runners runners;
+    private final AtomicBoolean isChanged = new AtomicBoolean();
+    private final AtomicBoolean isMetering = new AtomicBoolean();
+
+    /** The thanks that have been counted, and when they were said. */
+    private final Map<ByteBuffer, Long> heard = new ConcurrentHashMap<>();
+
+    private volatile long meteredAtNanos = System.nanoTime();
+    private volatile boolean wasRunning;
+
+    Accounts(Ledger ledger, TaskLine line, Runners runners) {
+        this.ledger = ledger;
+        this.line = line;
+        this.runners = runners;
+    }
+
+    /** Whether {@link #meter} may find something. */
+    boolean isBusy() {
+        return wasRunning || line.size() > 0 || runners.mayHaveUsed();
+    }
+
+    /** Charges what was used since the last time. Asks the operating system. */
+    void meter() {
+        if (isMetering.getAndSet(true)) {
+            return;
+        }
+        try {
+            long nanos = System.nanoTime();
+            double slotNanos = (double) Math.min(MOST_PAUSE_NANOS, nanos - meteredAtNanos) / SLEEP_DISCOUNT;
+            meteredAtNanos = nanos;
+            Map<JobRun, Integer> running = running(nanos);
+            Map<JobRun, Long> used = new HashMap<>(runners.used());
+            running.forEach((job, tasks) -> used.merge(job, (long) (tasks * slotNanos), Math::max));
+            long now = System.currentTimeMillis();
+            used.forEach((job, its) -> ledger.charge(job.card().owner(), job.id(), its / MILLI, now));
+            Map<Owner, Integer> byOwner = new HashMap<>();
+            running.forEach((job, tasks) -> byOwner.merge(job.card().owner(), tasks, Integer::sum));
+            ledger.running(byOwner, now);
+            wasRunning = !running.isEmpty();
+            isChanged.compareAndSet(false, !used.isEmpty());
+        } finally {
+            isMetering.set(false);
+        }
+    }
+
+    private Map<JobRun, Integer> running(long nanos) {
+        Map<JobRun, Integer> running = new HashMap<>();
+        for (HeldTask task : line.inHand()) {
+            UUID id = task.entry().job;
+            JobRun job = id == null || task.ranNanos(nanos) == 0
+                    ? null
+                    : task.feed().jobs().known(id);
+            if (job != null) {
+                running.merge(job, 1, Integer::sum);
+            }
+        }
+        return running;
+    }
+
+    /** A task has run for so long. */
+    void ended(JobRun job, long nanos) {
+        job.took(nanos);
+        if (nanos >= TOLD_NANOS) {
+            ledger.ended(job.card().owner(), nanos / MILLI);
+        }
+    }
+
+    /** Counts thanks once, if this worker's owner has said them. */
+    void thanked(ThanksEntry thanks, Admission admission) {
+        long now = System.currentTimeMillis();
+        heard.values().removeIf(at -> now - at > 2 * ThanksEntry.LEASE_MILLIS);
+        if (thanks.millis != null
+                && thanks.atMillis != null
+                && thanks.proof != null
+                && now - thanks.atMillis < 2 * ThanksEntry.LEASE_MILLIS
+                && admission.isOwn(thanks)
+                && heard.putIfAbsent(ByteBuffer.wrap(thanks.proof), thanks.atMillis) == null) {
+            ledger.owe(Owner.of(thanks.giver), thanks.millis, now);
+            isChanged.set(true);
+        }
+    }
+
+    /** Whether anything was counted since this was asked last. */
+    boolean hasChanged() {
+        return isChanged.getAndSet(false);
+    }
+}

@@ -1,0 +1,128 @@
+package org.gridspace.worker;
+
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceLease;
+import org.gridspace.job.JobNeeds;
+import org.gridspace.job.OfferEntry;
+import org.gridspace.job.Owner;
+import org.jspecify.annotations.Nullable;
+
+/** What this worker answers to jobs that ask for offers. Thread-safe. */
+final class Offers {
+    private static final long LEASE_MILLIS = 3_000;
+    private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final String worker;
+    private final Map<String, String> has;
+    private final TaskLine line;
+    private final Runners runners;
+    private final Tally tally;
+
+    /** @param has as its registration says it, for {@link JobNeeds#lackOf} */
+    Offers(String worker, Map<String, String> has, TaskLine line, Runners runners, Tally tally) {
+        this.worker = worker;
+        this.has = has;
+        this.line = line;
+        this.runners = runners;
+        this.tally = tally;
+    }
+
+    /** @param javas the oldest first */
+    Offer to(JobCard job, SpaceFeed feed, SpaceClient client, List<ChildJava> javas) {
+        JobNeeds needs = job.needs();
+        boolean fits = needs != null && needs.lackOf(has).isEmpty();
+        return new Offer(
+                job,
+                feed,
+                client,
+                javas.stream()
+                        .takeWhile(java -> fits && java.admission().takes(job.entry()))
+                        .toList());
+    }
+
+    /** The offer to one job. Guarded by its board. */
+    final class Offer {
+        private final JobCard job;
+        private final SpaceFeed feed;
+        private final SpaceClient client;
+        private final List<ChildJava> javas;
+        private @Nullable OfferEntry last;
+        private @Nullable CompletableFuture<SpaceLease> lease;
+        private long writtenAtNanos;
+
+        private Offer(JobCard job, SpaceFeed feed, SpaceClient client, List<ChildJava> javas) {
+            this.job = job;
+            this.feed = feed;
+            this.client = client;
+            this.javas = javas;
+        }
+
+        /** Whether this worker has what the job needs, and takes tasks at present. */
+        boolean isPossible() {
+            return !javas.isEmpty() && line.isOpen();
+        }
+
+        List<TaskKind<?>> kinds() {
+            return javas.stream()
+                    .flatMap(java -> TaskKind.granted(java, worker).stream())
+                    .toList();
+        }
+
+        /** Writes it anew if it's time, or there are more places. The new one is there before the old one goes. */
+        void renew() {
+            OfferEntry before = last;
+            if (before != null
+                    && lease != null
+                    && System.nanoTime() - writtenAtNanos < AGAIN_NANOS
+                    && Objects.equals(before.places, line.places())) {
+                return;
+            }
+            OfferEntry entry = entry();
+            entry.attestation = before == null ? Owner.attest(entry.words()) : before.attestation;
+            CompletableFuture<SpaceLease> fresh = client.write(entry, LEASE_MILLIS);
+            withdraw();
+            lease = fresh;
+            last = entry;
+            writtenAtNanos = System.nanoTime();
+        }
+
+        private OfferEntry entry() {
+            OfferEntry entry = OfferEntry.template(job.id());
+            JobRun run = feed.jobs().known(job.id());
+            var machine = ManagementFactory.getOperatingSystemMXBean();
+            entry.worker = worker;
+            entry.whose = has.get(Owner.ATTRIBUTE);
+            entry.java = javas.stream()
+                    .takeWhile(ChildJava::isUsable)
+                    .mapToInt(ChildJava::feature)
+                    .max()
+                    .orElse(0);
+            entry.slots = (int) JobNeeds.number(has, "slots");
+            entry.places = line.places();
+            entry.others = (int) line.inHand().stream()
+                    .filter(task -> !job.id().equals(task.entry().job))
+                    .count();
+            entry.load = (int) (100 * Math.max(0, machine.getSystemLoadAverage()) / machine.getAvailableProcessors());
+            entry.taskMillis = run == null ? null : run.taskMillis();
+            entry.hasCode = runners.hasCode(String.valueOf(job.announcement().code));
+            entry.inputBytes = runners.bytesOf(
+                    Set.copyOf(List.of(String.valueOf(job.announcement().inputs).split(","))));
+            entry.lost = tally.stats(0, 0).lost();
+            return entry;
+        }
+
+        void withdraw() {
+            if (lease != null) {
+                lease.thenAccept(SpaceLease::cancelAsync);
+                lease = null;
+            }
+        }
+    }
+}

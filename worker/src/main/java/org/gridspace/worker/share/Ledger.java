@@ -1,0 +1,145 @@
+package org.gridspace.worker.share;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.job.Owner;
+import org.gridspace.job.Share;
+
+/** Who has used how much of one worker, and who is owed something. Times are in milliseconds, moments by the wall clock. Thread-safe. */
+public final class Ledger {
+    /** The greatest weight. */
+    public static final int MOST_WEIGHT = 1_000_000;
+
+    private static final long USE_HALF_LIFE = TimeUnit.MINUTES.toMillis(5);
+    private static final long DEBT_HALF_LIFE = TimeUnit.DAYS.toMillis(7);
+    private static final long JOB_HALF_LIFE = TimeUnit.SECONDS.toMillis(30);
+
+    /** An owner's new job begins at once if the owner has had nothing for so long. */
+    private static final long ABSENT = 2_000;
+
+    /** Whatever it has used, an owner waits no longer than this, or than so many of its tasks would take. */
+    private static final long STARVED = 20_000;
+
+    private static final int STARVED_TASKS = 20;
+    private static final int MOST_ACCOUNTS = 10_000;
+
+    private final Map<String, Integer> weights;
+    private final Map<String, Account> accounts = bounded();
+    private final Map<UUID, Fading> jobs = bounded();
+
+    /** @param weights by what owners {@linkplain Owner#isCalled are called}; 1 for all others */
+    public Ledger(Map<String, Integer> weights) {
+        this.weights = Map.copyOf(weights);
+    }
+
+    private static <K, V> Map<K, V> bounded() {
+        return Caffeine.newBuilder()
+                .maximumSize(MOST_ACCOUNTS)
+                .executor(Runnable::run)
+                .<K, V>build()
+                .asMap();
+    }
+
+    private final class Account {
+        private final Owner owner;
+        private final int weight;
+        private final Fading used = new Fading(USE_HALF_LIFE);
+        private final Fading owed = new Fading(DEBT_HALF_LIFE);
+        private double total;
+        private double taskMillis;
+        private int running;
+        private long servedAt;
+
+        Account(Owner owner) {
+            this.owner = owner;
+            this.weight = weights.entrySet().stream()
+                    .filter(each -> owner.isCalled(each.getKey()))
+                    .mapToInt(Map.Entry::getValue)
+                    .max()
+                    .orElse(1);
+        }
+    }
+
+    private Account of(Owner owner) {
+        return accounts.computeIfAbsent(owner.key(), key -> new Account(owner));
+    }
+
+    /** A job has used so much. What its owner is owed pays first. */
+    public synchronized void charge(Owner owner, UUID job, double millis, long now) {
+        Account account = of(owner);
+        double repaid = Math.min(millis, account.owed.at(now));
+        account.owed.add(-repaid, now);
+        account.used.add(millis - repaid, now);
+        account.total += millis;
+        jobs.computeIfAbsent(job, key -> new Fading(JOB_HALF_LIFE)).add(millis, now);
+    }
+
+    /** So many tasks of each of these run now, and none of others. */
+    public synchronized void running(Map<Owner, Integer> tasks, long now) {
+        accounts.values().forEach(account -> account.running = 0);
+        tasks.forEach((owner, count) -> {
+            of(owner).running += count;
+            of(owner).servedAt = now;
+        });
+    }
+
+    /** A job has been given a slot. */
+    public synchronized void served(Owner owner, UUID job, long now) {
+        of(owner).servedAt = now;
+        jobs.computeIfAbsent(job, key -> new Fading(JOB_HALF_LIFE));
+    }
+
+    /** A task of that owner has taken so long. */
+    public synchronized void ended(Owner owner, double millis) {
+        Account account = of(owner);
+        account.taskMillis = account.taskMillis == 0 ? millis : (3 * account.taskMillis + millis) / 4;
+    }
+
+    /** That owner's workers have worked so long for this worker's owner. */
+    public synchronized void owe(Owner giver, long millis, long now) {
+        of(giver).owed.add(millis, now);
+    }
+
+    /** A job's claim now. Half of what its owner's running tasks are going to use counts already, or all slots would swing from one owner to the other. */
+    public synchronized Turn turn(Owner owner, UUID job, int priority, long now) {
+        Account account = of(owner);
+        Fading its = jobs.get(job);
+        double patience = its == null ? ABSENT : Math.max(STARVED, STARVED_TASKS * account.taskMillis);
+        double used = account.used.at(now) + account.running * account.taskMillis / 2;
+        return new Turn(
+                now - account.servedAt > patience,
+                account.owed.at(now) >= 1,
+                used / account.weight,
+                owner.key(),
+                priority,
+                its == null ? 0 : its.at(now));
+    }
+
+    /** All owners, who has used most of late first. */
+    public synchronized List<Share> shares(long now) {
+        return accounts.values().stream()
+                .map(each -> new Share(
+                        each.owner,
+                        each.weight,
+                        Math.round(each.used.at(now)),
+                        Math.round(each.total),
+                        Math.round(each.owed.at(now))))
+                .filter(share -> share.totalMillis() > 0 || share.owedMillis() > 0)
+                .sorted(Comparator.comparingLong(Share::recentMillis)
+                        .thenComparingLong(Share::owedMillis)
+                        .reversed())
+                .toList();
+    }
+
+    /** Goes on from how a share stood at a moment. */
+    synchronized void resume(Share share, long then) {
+        Account account = of(share.owner());
+        account.used.add(share.recentMillis(), then);
+        account.owed.add(share.owedMillis(), then);
+        account.total += share.totalMillis();
+    }
+}
