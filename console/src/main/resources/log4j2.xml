@@ -10,6 +10,8 @@
     <Logger name="org.gridspace" level="${sys:gridspace.log.level:-WARN}"/>
     <!-- Who keeps a space is what its operator wants to know in any case. -->
     <Logger name="org.gridspace.server.host.Keepers" level="INFO"/>
+    <!-- And who lends a machine, to whom and when. -->
+    <Logger name="org.gridspace.lending" level="INFO"/>
     <!-- Ratis calls errors what every restart brings along; what an operator must know of it, Gridspace says. -->
     <Logger name="org.apache.ratis" level="${sys:gridspace.raft.log.level:-OFF}"/>
     <Logger name="org.apache.ratis.server.impl.StateMachineUpdater" level="ERROR"/>

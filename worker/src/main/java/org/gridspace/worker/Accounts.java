@@ -101,7 +101,7 @@ final class Accounts {
                 && now - thanks.atMillis < 2 * ThanksEntry.LEASE_MILLIS
                 && admission.isOwn(thanks)
                 && heard.putIfAbsent(ByteBuffer.wrap(thanks.proof), thanks.atMillis) == null) {
-            ledger.owe(Owner.of(thanks.giver), thanks.millis, now);
+            ledger.owe(Owner.of(thanks.giver).byKey(), thanks.millis, now);
             isChanged.set(true);
         }
     }

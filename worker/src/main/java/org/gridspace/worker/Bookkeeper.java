@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.gridspace.job.Share;
@@ -13,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps a worker's {@link Ledger} on disk, and says how it stands. Thread-safe. */
 final class Bookkeeper {
-    private static final Logger LOG = System.getLogger(Bookkeeper.class.getName());
+    /** To whom the machine is lent, and when. */
+    static final Logger LOG = System.getLogger("org.gridspace.lending");
+
     private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int MOST_LOGGED = 5;
 
@@ -54,12 +57,15 @@ final class Bookkeeper {
         }
         long now = System.currentTimeMillis();
         file.write(ledger, now);
-        if (System.nanoTime() - loggedAtNanos >= LOG_NANOS) {
+        List<Share> shares = ledger.shares(now);
+        boolean isShared =
+                shares.stream().filter(share -> share.recentMillis() >= 1_000).count() > 1;
+        if (isShared && System.nanoTime() - loggedAtNanos >= LOG_NANOS) {
             loggedAtNanos = System.nanoTime();
             LOG.log(
                     Level.INFO,
                     "Processor time of late: "
-                            + ledger.shares(now).stream()
+                            + shares.stream()
                                     .limit(MOST_LOGGED)
                                     .map(share -> share.owner() + " " + share.recentMillis() / 1_000 + " s at weight "
                                             + share.weight())

@@ -242,8 +242,15 @@ final class HeldTask {
         }
     }
 
+    /** These lines of it are about to leave. */
+    void sends(OutputEntry lines) {
+        if (lines.text != null && lines.text.length() > QUICK_BYTES) {
+            bind();
+        }
+    }
+
     /** It's about to do what others notice, or what takes the network long: from now on it has the longest hold. */
-    void bind() {
+    private void bind() {
         synchronized (renewing) {
             isBound = true;
             if (grantedMillis != Long.MAX_VALUE && grantedMillis < feed.holds().longest()) {
@@ -331,6 +338,7 @@ final class HeldTask {
         for (ResultEntry result : results) {
             OutputEntry rest = paper == null ? null : paper.end(result);
             if (rest != null) {
+                sends(rest);
                 writes.add(rest);
             }
             writes.add(addressed(result));

@@ -39,6 +39,7 @@ final class JobBoard {
     private final Map<UUID, Listed> jobs = new HashMap<>(); // guarded by this, as all below
     private long readAtNanos = System.nanoTime() - AGAIN_NANOS;
     private boolean isReading;
+    private boolean isCutShort;
     private boolean isClosed;
     private volatile boolean isStale = true;
     private volatile boolean isWatching;
@@ -120,6 +121,7 @@ final class JobBoard {
                 LOG.log(Level.DEBUG, "the jobs of " + feed + " aren't known", failure);
                 return;
             }
+            isCutShort = entries.size() >= 2 * MOST_JOBS;
             list(entries);
         }
         entries.stream()
@@ -153,7 +155,8 @@ final class JobBoard {
             job.offer = shared.offers.to(job.card, feed, client, javas);
         }
         Offers.Offer offer = job.offer;
-        if (offer == null ? !shared.picker.isContested() : !offer.isPossible()) {
+        // Jobs that aren't on a list that was cut short would starve behind those that are.
+        if (offer == null ? isCutShort || !shared.picker.isContested() : !offer.isPossible()) {
             leave(job);
             return;
         }

@@ -231,12 +231,12 @@ final class Slot implements Runnable {
         return new Printout.Reader() {
             @Override
             public CompletableFuture<Boolean> isMaster() {
-                task.bind();
                 return job.wantsOutput(client);
             }
 
             @Override
             public void send(OutputEntry entry) {
+                task.sends(entry);
                 client.write(entry, job.resultLeaseMillis());
             }
 

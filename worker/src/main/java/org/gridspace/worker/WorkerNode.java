@@ -161,7 +161,7 @@ public final class WorkerNode implements AutoCloseable {
     private void rest(String why) {
         workshop.suspend(!why.isEmpty());
         resting = why;
-        LOG.log(Level.INFO, why.isEmpty() ? "Takes tasks: the machine is free" : "Takes no tasks: " + why);
+        Bookkeeper.LOG.log(Level.INFO, why.isEmpty() ? "Takes tasks: the machine is free" : "Takes no tasks: " + why);
         announce();
     }
 

@@ -4,7 +4,7 @@
  *
  * <p>Threads, all {@code gridspace-…}: one a slot runs tasks and blocks on its child; one heartbeat renews holds and
  * watches jobs; one a connection attempt; answers of a space arrive on its client's thread, where nothing blocks. May
- * import the client library and {@code org.gridspace.worker.sandbox}.
+ * import the client library and the packages below this one.
  */
 @NullMarked
 package org.gridspace.worker;

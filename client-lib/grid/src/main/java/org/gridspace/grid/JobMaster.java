@@ -332,6 +332,7 @@ final class JobMaster {
 
         @Override
         public void discard(ResultEntry result) {
+            output.discard(result);
             reader.discard(result);
         }
 

@@ -50,13 +50,16 @@ final class JobOutput {
     private final JobLog log;
     private final Set<PendingMatch<OutputEntry>> pending = ConcurrentHashMap.newKeySet();
     /** Done when a task's last lines have arrived; until its result has. */
-    private final Map<Integer, CompletableFuture<@Nullable Void>> ended = new ConcurrentHashMap<>();
+    private final Map<Attempt, CompletableFuture<@Nullable Void>> ended = new ConcurrentHashMap<>();
 
     private final Queue<Arrived> arrived = new ConcurrentLinkedQueue<>(); // in the space's order
     private final IntFunction<@Nullable TaskFuture<?>> futures;
     private final ThreadPoolExecutor display;
     private volatile boolean printed;
     private volatile boolean stopped;
+
+    /** A task may run at several workers. */
+    private record Attempt(int number, @Nullable String worker) {}
 
     /** What a task has printed, and who keeps it for the program. */
     private record Arrived(OutputEntry entry, @Nullable TaskFuture<?> future) {}
@@ -142,7 +145,7 @@ final class JobOutput {
         printed = true;
         arrived.add(new Arrived(entry, future));
         if (entry.number != null && Boolean.TRUE.equals(entry.last)) {
-            ended(entry.number).complete(null);
+            ended(new Attempt(entry.number, entry.worker)).complete(null);
         }
     }
 
@@ -151,18 +154,26 @@ final class JobOutput {
         if (wish == TaskOutput.LEFT || result.number == null || result.lastOutput == null) {
             return;
         }
-        CompletableFuture<@Nullable Void> last = ended(result.number);
+        var attempt = new Attempt(result.number, result.worker);
+        CompletableFuture<@Nullable Void> last = ended(attempt);
         boolean more = true;
         while (more && !last.isDone()) {
             more = fetch(result.number, future);
         }
         await(last);
-        ended.remove(result.number);
+        ended.remove(attempt);
         show();
     }
 
-    private CompletableFuture<@Nullable Void> ended(int number) {
-        return ended.computeIfAbsent(number, key -> new CompletableFuture<>());
+    private CompletableFuture<@Nullable Void> ended(Attempt attempt) {
+        return ended.computeIfAbsent(attempt, key -> new CompletableFuture<>());
+    }
+
+    /** A result doesn't count: nobody waits for its lines. */
+    void discard(ResultEntry result) {
+        if (result.number != null) {
+            ended.remove(new Attempt(result.number, result.worker));
+        }
     }
 
     /** Nothing is left in the space: then the last lines are in a reply that another thread is reading, or lost with their host. */

@@ -16,9 +16,11 @@ import org.gridspace.job.ThanksEntry;
 final class JobThanks {
     private static final long LEAST_MILLIS = 1_000;
     private static final long EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MOST_SLOTS = 512;
     private static final int MOST_WORKERS = 10_000;
 
     private final JobMaster.GridSession session;
+    private final long beginNanos = System.nanoTime();
     private Map<String, Long> given = new HashMap<>(); // guarded by this, as the next two
     private long allMillis;
     private long sinceNanos = System.nanoTime();
@@ -37,9 +39,10 @@ final class JobThanks {
         }
     }
 
-    /** Answers whether it's time to tell. */
+    /** No task has run longer than its job. Answers whether it's time to tell. */
     private synchronized boolean add(String worker, long claimedMillis) {
-        long millis = Math.max(0, Math.min(claimedMillis, Integer.MAX_VALUE));
+        long millis =
+                Math.max(0, Math.min(claimedMillis, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos)));
         if (given.size() < MOST_WORKERS) {
             given.merge(worker, millis, Long::sum);
             allMillis += millis;
@@ -73,7 +76,7 @@ final class JobThanks {
         Map<Owner, Long> byOwner = new HashMap<>();
         for (MemberInfo worker : workers) {
             // No worker has worked longer than its slots have had time.
-            long most = passedMillis * JobNeeds.number(worker.attributes(), "slots");
+            long most = passedMillis * Math.min(MOST_SLOTS, JobNeeds.number(worker.attributes(), "slots"));
             long millis = Math.min(byWorker.getOrDefault(worker.id().toString(), 0L), most);
             if (millis > 0) {
                 byOwner.merge(Owner.of(worker.attributes().get(Owner.ATTRIBUTE)), millis, Long::sum);

@@ -82,6 +82,11 @@ public record Owner(String key, String name) {
         return halves.length == 2 ? new Owner(halves[0], halves[1]) : UNPROVEN;
     }
 
+    /** The same as far as a word that nobody has attested is believed: with keys, an owner has no other name than its key. */
+    public Owner byKey() {
+        return Keys.ofProcess() == null ? this : new Owner(key, key);
+    }
+
     /** Whether somebody means it by that word: its name, or six characters or more of its key's beginning. */
     public boolean isCalled(String word) {
         return name.equalsIgnoreCase(word) || !key.equals(name) && word.length() >= 6 && key.startsWith(word);

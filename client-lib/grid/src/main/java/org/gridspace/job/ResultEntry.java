@@ -81,7 +81,7 @@ public class ResultEntry implements Entry {
     public @Nullable String lastOutput;
     /** When the child last answered its worker, in milliseconds since 1970. */
     public @Nullable Long lastHeartbeat;
-    /** How long the task had been running, in milliseconds. */
+    /** How long the task had been running, in milliseconds: of one that died, and of a stranger's. */
     public @Nullable Long ranMillis;
 
     /** A template that matches every result. */

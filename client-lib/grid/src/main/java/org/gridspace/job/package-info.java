@@ -25,8 +25,10 @@
  * <p><b>People elsewhere.</b> A job that lasts for a moment leaves a {@link org.gridspace.job.StatusEntry} that says how it stands, and one whose tasks print leaves their
  * lines as {@link org.gridspace.job.LogEntry}. Both stay for a while when it is over. Its master waits for a {@link org.gridspace.job.ControlEntry} that ends the whole job.
  *
+ * <p><b>Shares and grants.</b> {@code docs/design/scheduling.md} has the entries by which a job says whose it is and what it needs.
+ *
  * <p>Values without behaviour, confined to whoever holds them; {@link org.gridspace.job.OwnerSecret} is thread-safe.
- * Imports Jini's {@code Entry} and the JDK only.
+ * Imports Jini's {@code Entry}, {@code keys} and the JDK.
  */
 @NullMarked
 package org.gridspace.job;

@@ -94,11 +94,6 @@ final class Gate {
         }
     }
 
-    /** Whether a request is of somebody who may look. */
-    boolean mayLook(HttpMessage request) {
-        return members == null || login(request) != null;
-    }
-
     /** Lets those through who may look; null for one who needs no login for that. */
     @Nullable
     Login looking(HttpRequest request) {

@@ -8,14 +8,17 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.gridspace.keys.Keyless;
 import org.gridspace.keys.Membership;
 import org.jspecify.annotations.Nullable;
 
-/** Makes requests of a connection's bytes, with TLS if it begins so, and bounds what those can cost who haven't logged in. Confined to the event loop. */
+/** Makes requests of a connection's bytes, with TLS if it begins so, and bounds what strangers and guests can cost. Confined to the event loop. */
 final class Porch {
     private static final int MOST_LINE = 4096;
 
@@ -24,13 +27,16 @@ final class Porch {
 
     private static final int MOST_HEADERS_FROM_AFAR = 64 << 10;
     private static final int MOST_STRANGERS = 256;
+    private static final int MOST_OF_A_GUEST = 64;
+    private static final int STRANGERS_BYTES = 4 << 10;
+    private static final int GUESTS_BYTES = 512 << 10;
     private static final int IDLE_SECONDS = 90;
 
     private final @Nullable Membership keys;
     private final boolean isFromAfar;
 
-    /** The oldest first. */
-    private final Set<Channel> strangers = new LinkedHashSet<>();
+    /** By their member, those of nobody under an empty name; the oldest first. */
+    private final Map<String, Set<Channel>> connections = new HashMap<>();
 
     Porch(@Nullable Membership keys, boolean isFromAfar) {
         this.keys = keys;
@@ -39,11 +45,8 @@ final class Porch {
 
     void receive(Channel channel, Gate gate) {
         if (keys != null) {
-            if (strangers.size() >= MOST_STRANGERS) {
-                strangers.iterator().next().close();
-            }
-            strangers.add(channel);
-            channel.closeFuture().addListener(closed -> strangers.remove(channel));
+            count(channel, "", MOST_STRANGERS);
+            channel.closeFuture().addListener(closed -> forget(channel));
             channel.pipeline().addLast(new FirstByte(keys));
         }
         channel.pipeline()
@@ -51,13 +54,33 @@ final class Porch {
                 .addLast(new HttpServerCodec(new HttpDecoderConfig()
                         .setMaxInitialLineLength(MOST_LINE)
                         .setMaxHeaderSize(isFromAfar ? MOST_HEADERS_FROM_AFAR : MOST_HEADERS)))
-                .addLast(new Requests(request -> {
-                    boolean isKnown = gate.mayLook(request);
-                    if (isKnown) {
-                        strangers.remove(channel);
-                    }
-                    return isKnown;
-                }));
+                .addLast(new Requests(
+                        request -> keys == null ? Requests.MOST_BODY : admit(channel, gate.login(request))));
+    }
+
+    /** Answers how long the body of its request may be. */
+    private int admit(Channel channel, @Nullable Login who) {
+        if (who == null) {
+            return STRANGERS_BYTES;
+        }
+        forget(channel);
+        if (!who.isGuest()) {
+            return Requests.MOST_BODY;
+        }
+        count(channel, Objects.requireNonNull(who.member()).name(), MOST_OF_A_GUEST);
+        return GUESTS_BYTES;
+    }
+
+    private void count(Channel channel, String member, int most) {
+        Set<Channel> its = connections.computeIfAbsent(member, name -> new LinkedHashSet<>());
+        its.add(channel);
+        if (its.size() > most) {
+            its.iterator().next().close();
+        }
+    }
+
+    private void forget(Channel channel) {
+        connections.values().forEach(its -> its.remove(channel));
     }
 
     private static final class FirstByte extends ByteToMessageDecoder {

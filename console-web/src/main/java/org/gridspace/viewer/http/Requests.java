@@ -10,33 +10,30 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpContentException;
-import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Puts requests together. One that is too long goes on without its body and as a failed one: so its refusal waits for its turn. */
 final class Requests extends HttpObjectAggregator {
-    private static final int MOST_BODY = 12 << 20;
+    static final int MOST_BODY = 12 << 20;
 
-    private static final int MOST_OF_A_STRANGER = 4 << 10;
+    private final ToIntFunction<HttpMessage> mostBytes;
 
-    private final Predicate<HttpMessage> isKnown;
-
-    /** @param isKnown whether a request is of somebody who may look: others have nothing long to say */
-    Requests(Predicate<HttpMessage> isKnown) {
+    /** @param mostBytes how long the body of a request may be, by whose it is. One that may have less than all says its length first */
+    Requests(ToIntFunction<HttpMessage> mostBytes) {
         super(MOST_BODY, true);
-        this.isKnown = isKnown;
+        this.mostBytes = mostBytes;
     }
 
     @Override
     protected boolean isContentLengthInvalid(HttpMessage start, int most) {
-        return isKnown.test(start)
-                ? super.isContentLengthInvalid(start, most)
-                : HttpUtil.isTransferEncodingChunked(start) || super.isContentLengthInvalid(start, MOST_OF_A_STRANGER);
+        int its = mostBytes.applyAsInt(start);
+        return its < most && HttpUtil.isTransferEncodingChunked(start) || super.isContentLengthInvalid(start, its);
     }
 
     @Override
     protected @Nullable Object newContinueResponse(HttpMessage start, int most, ChannelPipeline pipeline) {
-        return isKnown.test(start) ? super.newContinueResponse(start, most, pipeline) : null;
+        return mostBytes.applyAsInt(start) == most ? super.newContinueResponse(start, most, pipeline) : null;
     }
 
     @Override

@@ -1,16 +1,20 @@
 package org.gridspace.server.net;
 
 import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.gridspace.keys.Member;
 import org.gridspace.wire.FrameBuffer;
 
 /**
- * Bounds what all connections of a space hold together: requests that haven't all arrived, and replies that nobody has read. Beyond the bound those
- * are closed that have stalled, and then the newest, so that the others can finish. Their clients come again. Confined to the event loop.
+ * Bounds what all connections of a space hold together: requests that haven't all arrived, and replies that nobody has read. Beyond the bound connections
+ * of who holds most are closed: those that have stalled, and then the newest, so that the others can finish. Their clients come again. Confined to the event loop.
  */
 final class Backlogs {
 
@@ -24,11 +28,14 @@ final class Backlogs {
         /** See {@link #heldBy}. */
         long heldBytes();
 
+        /** Its member, or its address. */
+        String who();
+
         /** Closes it. */
         void drop(String reason);
     }
 
-    private record Backlog(long bytes, long sinceNanos) {}
+    private record Backlog(String who, long bytes, long sinceNanos) {}
 
     private final long mostBytes;
     private final LongSupplier nanos;
@@ -41,6 +48,16 @@ final class Backlogs {
     Backlogs(long mostBytes, LongSupplier nanos) {
         this.mostBytes = mostBytes;
         this.nanos = nanos;
+    }
+
+    /** Who is at the other end of a connection. */
+    static String who(Channel channel) {
+        Member member = channel.attr(Reception.MEMBER).get();
+        return member != null
+                ? member.name()
+                : channel.remoteAddress() instanceof InetSocketAddress remote
+                        ? remote.getAddress().getHostAddress()
+                        : "";
     }
 
     /** What a connection holds now; 0 if that is little. */
@@ -75,15 +92,24 @@ final class Backlogs {
             return;
         }
         Backlog before = all.get(holder);
-        all.put(holder, new Backlog(bytes, before == null ? nanos.getAsLong() : before.sinceNanos));
+        all.put(
+                holder,
+                before == null
+                        ? new Backlog(holder.who(), bytes, nanos.getAsLong())
+                        : new Backlog(before.who, bytes, before.sinceNanos));
         totalBytes += bytes - (before == null ? 0 : before.bytes);
     }
 
     private Holder nextToGo() {
-        Map.Entry<Holder, Backlog> oldest = all.entrySet().iterator().next();
-        return nanos.getAsLong() - oldest.getValue().sinceNanos > STALLED_NANOS
-                ? oldest.getKey()
-                : List.copyOf(all.keySet()).get(all.size() - 1);
+        Map<String, Long> sums = new HashMap<>();
+        all.values().forEach(backlog -> sums.merge(backlog.who, backlog.bytes, Long::sum));
+        String most =
+                Collections.max(sums.entrySet(), Map.Entry.comparingByValue()).getKey();
+        List<Map.Entry<Holder, Backlog>> its = all.entrySet().stream()
+                .filter(each -> each.getValue().who.equals(most))
+                .toList();
+        boolean hasStalled = nanos.getAsLong() - its.get(0).getValue().sinceNanos > STALLED_NANOS;
+        return its.get(hasStalled ? 0 : its.size() - 1).getKey();
     }
 
     /** A connection has ended. */

@@ -185,6 +185,11 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements ReplyPo
     }
 
     @Override
+    public String who() {
+        return Backlogs.who(channel);
+    }
+
+    @Override
     public void drop(String reason) {
         loop.warnOfClosing(channel, reason);
         ended = true;

@@ -128,6 +128,11 @@ final class PieceHandler extends ChannelInboundHandlerAdapter implements Backlog
     }
 
     @Override
+    public String who() {
+        return Backlogs.who(channel);
+    }
+
+    @Override
     public void drop(String reason) {
         loop.warnOfClosing(channel, reason);
         channel.close();

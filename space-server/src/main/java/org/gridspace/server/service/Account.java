@@ -65,6 +65,10 @@ final class Account {
         };
     }
 
+    boolean isUnderWay(Limit limit) {
+        return underWay[limit.ordinal()] > 0;
+    }
+
     String refusal(Limit limit) {
         return permits.refusal(member, limit);
     }

@@ -79,7 +79,7 @@ public final class Attachment {
         if (state == State.NEW) {
             quota = service.quotas().of(member);
         }
-        if (quota != null) {
+        if (quota != null && state == State.ATTACHED) {
             quota.asks(request);
         }
         String denial = state == State.ATTACHED ? service.denialOf(request, session, member, rights) : null;
@@ -124,8 +124,10 @@ public final class Attachment {
         }
         service.submit(
                 command,
-                (outcome, now) ->
-                        port.send(new Reply.AccessIs(sequence, service.permits().text())));
+                counted(
+                        command,
+                        (outcome, now) -> port.send(
+                                new Reply.AccessIs(sequence, service.permits().text()))));
     }
 
     private void handleAllowed(Request request) throws WireFormatException {

@@ -194,7 +194,8 @@ final class Quotas {
                 return isAlwaysLetIn || space.isOpen(open.id());
             }
             return command instanceof Command.OfSession request
-                    && (space.isKnown(request.origin()) || kind == Limit.BLOCKED && space.finds(request.request()));
+                    && (space.isKnown(request.origin())
+                            || kind == Limit.BLOCKED && !own.isUnderWay(kind) && space.finds(request.request()));
         }
 
         /** Counts a command as on its way, until the result hears of its outcome. */

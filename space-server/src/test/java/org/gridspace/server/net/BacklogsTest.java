@@ -28,6 +28,11 @@ class BacklogsTest {
         }
 
         @Override
+        public String who() {
+            return name.startsWith("ada") ? "ada" : "others";
+        }
+
+        @Override
         public void drop(String reason) {
             dropped.add(name);
         }
@@ -42,6 +47,14 @@ class BacklogsTest {
         nanos += TimeUnit.SECONDS.toNanos(6);
         new Connection("fourth", 50);
         assertThat(dropped).containsExactly("third", "first");
+    }
+
+    @Test
+    void note_beyondTheBound_dropsOneOfWhoHoldsMost() {
+        new Connection("ada 1", 45);
+        new Connection("ada 2", 45);
+        new Connection("newcomer", 20);
+        assertThat(dropped).containsExactly("ada 2");
     }
 
     @Test

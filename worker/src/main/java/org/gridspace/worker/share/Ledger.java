@@ -16,10 +16,13 @@ public final class Ledger {
 
     private static final long USE_HALF_LIFE = TimeUnit.MINUTES.toMillis(5);
     private static final long DEBT_HALF_LIFE = TimeUnit.DAYS.toMillis(7);
+    private static final long MOST_OWED = TimeUnit.DAYS.toMillis(1);
     private static final long JOB_HALF_LIFE = TimeUnit.SECONDS.toMillis(30);
 
-    /** An owner's new job begins at once if the owner has had nothing for so long. */
+    /** An owner's new job begins at once if the owner has had nothing for so long, and for as long as so many of its tasks take. */
     private static final long ABSENT = 2_000;
+
+    private static final int ABSENT_TASKS = 5;
 
     /** Whatever it has used, an owner waits no longer than this, or than so many of its tasks would take. */
     private static final long STARVED = 20_000;
@@ -101,14 +104,17 @@ public final class Ledger {
 
     /** That owner's workers have worked so long for this worker's owner. */
     public synchronized void owe(Owner giver, long millis, long now) {
-        of(giver).owed.add(millis, now);
+        Fading owed = of(giver).owed;
+        owed.add(Math.min(millis, MOST_OWED - owed.at(now)), now);
     }
 
     /** A job's claim now. Half of what its owner's running tasks are going to use counts already, or all slots would swing from one owner to the other. */
     public synchronized Turn turn(Owner owner, UUID job, int priority, long now) {
         Account account = of(owner);
         Fading its = jobs.get(job);
-        double patience = its == null ? ABSENT : Math.max(STARVED, STARVED_TASKS * account.taskMillis);
+        double patience = its == null
+                ? Math.max(ABSENT, ABSENT_TASKS * account.taskMillis)
+                : Math.max(STARVED, STARVED_TASKS * account.taskMillis);
         double used = account.used.at(now) + account.running * account.taskMillis / 2;
         return new Turn(
                 now - account.servedAt > patience,

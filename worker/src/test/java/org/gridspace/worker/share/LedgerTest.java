@@ -89,6 +89,17 @@ class LedgerTest {
     }
 
     @Test
+    void turn_aJobForEachLongTask_getsNoMoreThanOneJobWould() {
+        var ledger = new Ledger(Map.of());
+        long adas = 0;
+        for (int i = 0; i < 400; i++) {
+            var own = new Job(ADA, UUID.randomUUID(), 0, 20_000);
+            adas += flood(ledger, 1_000, own, BOBS).getOrDefault(own, 0L);
+        }
+        assertThat(adas).isLessThan(450_000);
+    }
+
+    @Test
     void turn_withinOneOwner_goesByPriorityThenToWhatHasUsedLeast() {
         var ledger = new Ledger(Map.of());
         flood(ledger, 10_000, ADAS);

@@ -67,10 +67,10 @@ final class Case {
         return deadline != null && Duration.ofMillis(nowMillis - sinceMillis).compareTo(deadline) > 0;
     }
 
-    /** @param luck from 0 to 1, and not known to workers: decides whether a good record spares this one its check */
-    void granted(Grant grant, double luck) {
+    /** Who has a good record has it alone at first: it learns only after its result whether that is checked. */
+    void granted(Grant grant) {
         Reputation its = grant.to().reputation();
-        believed = !hasBegun && !terms.checksAll() && luck >= its.checkedPart() ? its : null;
+        believed = !hasBegun && !terms.checksAll() && its.checkedPart() < 1 ? its : null;
         hasBegun = true;
         stuckSinceMillis = -1;
         grants.add(grant);
@@ -112,9 +112,14 @@ final class Case {
         return worker == failedAt;
     }
 
-    /** Counts a vote; answers those who agree once they are a quorum, else none. */
-    List<Ballot> count(Ballot ballot) {
-        believed = ballot.vote.failure() == null ? believed : null;
+    /**
+     * Counts a vote; answers those who agree once they are a quorum, else none.
+     *
+     * @param luck from 0 to 1: decides whether a good record spares this one its check
+     */
+    List<Ballot> count(Ballot ballot, double luck) {
+        believed =
+                believed != null && ballot.vote.failure() == null && luck >= believed.checkedPart() ? believed : null;
         List<Ballot> its = camps.stream()
                 .filter(camp -> camp.stream().allMatch(other -> ballot.vote.agreesWith(other.vote, terms.same())))
                 .findFirst()
@@ -126,12 +131,11 @@ final class Case {
         return its.size() >= quorum() ? its : List.of();
     }
 
-    /** Those who have said something else of the task than these. */
+    /** Those who have said something else than these, or nothing that can be read. */
     List<Ballot> outvotedBy(List<Ballot> agreeing) {
         return camps.stream()
                 .filter(camp -> camp != agreeing)
                 .flatMap(List::stream)
-                .filter(ballot -> ballot.vote.isOfTheTask())
                 .toList();
     }
 

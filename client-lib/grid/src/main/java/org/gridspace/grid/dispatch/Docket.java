@@ -96,7 +96,7 @@ final class Docket implements Grants.Listener {
             }
             task.errand().note("granted to " + choice.worker() + ", " + choice.why());
             choice.worker().grant();
-            task.granted(grants.write(task, choice.worker(), clock.getAsLong()), luck.nextDouble());
+            task.granted(grants.write(task, choice.worker(), clock.getAsLong()));
         }
         return true;
     }
@@ -235,7 +235,7 @@ final class Docket implements Grants.Listener {
         task.errand().note(failure == null ? "returned at " + grant.to() : "failed at " + grant.to() + ": " + failure);
         List<Case.Ballot> agreeing;
         try {
-            agreeing = task.count(new Case.Ballot(grant.to(), vote));
+            agreeing = task.count(new Case.Ballot(grant.to(), vote), luck.nextDouble());
         } catch (RuntimeException | Error e) {
             end(task, true);
             task.errand().fail(new TaskFailed("the results of task " + task.number() + " can't be compared: " + e, e));
