@@ -1,13 +1,19 @@
 package org.gridspace.verify.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.verify.check.Checker;
-import org.gridspace.verify.check.Verdict;
 import org.gridspace.verify.check.Violation;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +23,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MutantsTest {
     private static final int MOST_SEEDS = 400;
+    private static final String FOUND_AT = "found-at.properties";
+
+    private final Properties foundAt = new Properties();
+
+    @BeforeAll
+    void readSeeds() throws IOException {
+        try (InputStream in = MutantsTest.class.getResourceAsStream(FOUND_AT)) {
+            foundAt.load(in);
+        }
+    }
+
+    /** To be copied over the resource when this class has become slow. */
+    @AfterAll
+    void leaveSeeds() throws IOException {
+        try (OutputStream out = Files.newOutputStream(Path.of("target", FOUND_AT))) {
+            foundAt.store(out, "The seed that finds each mutant");
+        }
+    }
 
     static Stream<String> mutants() {
         return Mutants.all().keySet().stream();
@@ -26,23 +50,39 @@ class MutantsTest {
     @MethodSource("mutants")
     void mutant_isFoundWithinAFewSeeds(String mutant, TestReporter reporter) {
         Conduct conduct = Mutants.all().get(mutant);
-        String found = null;
-        int seed = 0;
-        while (found == null && seed < MOST_SEEDS) {
-            seed++;
-            if (Simulation.holds(seed) || HeapMutants.all().containsKey(mutant) && Simulation.shares(seed) == 0) {
-                continue;
-            }
-            Simulation.Outcome outcome = Simulation.run(seed, Settings.STANDARD, conduct);
-            if (outcome.failure() != null) {
-                found = outcome.failure().toString();
-            } else {
-                Verdict verdict = new Checker(50_000).judge(outcome.history());
-                found = verdict.isRight() ? null : verdict.violations().get(0).explanation();
+        boolean isOfHeaps = HeapMutants.all().containsKey(mutant);
+        requireFound(
+                mutant,
+                reporter,
+                seed -> Simulation.holds(seed) || isOfHeaps && Simulation.shares(seed) == 0
+                        ? Optional.empty()
+                        : violation(seed, conduct));
+    }
+
+    private static Optional<String> violation(long seed, Conduct conduct) {
+        Simulation.Outcome outcome = Simulation.run(seed, Settings.STANDARD, conduct);
+        return outcome.failure() != null
+                ? Optional.of(outcome.failure().toString())
+                : new Checker(50_000)
+                        .judge(outcome.history()).violations().stream()
+                                .map(Violation::explanation)
+                                .findFirst();
+    }
+
+    /** Tries the seed first that has found it before: the search takes minutes, and is needed only when the simulation has changed. */
+    private void requireFound(String mutant, TestReporter reporter, LongFunction<Optional<String>> trial) {
+        long known = Long.parseLong(foundAt.getProperty(mutant, "1"));
+        for (long seed : LongStream.concat(LongStream.of(known), LongStream.rangeClosed(1, MOST_SEEDS))
+                .distinct()
+                .toArray()) {
+            Optional<String> found = trial.apply(seed);
+            if (found.isPresent()) {
+                foundAt.setProperty(mutant, Long.toString(seed));
+                reporter.publishEntry(mutant, "seed " + seed + ": " + found.get());
+                return;
             }
         }
-        reporter.publishEntry(mutant, "seed " + seed + ": " + found);
-        assertThat(found).as("a violation within %s seeds", MOST_SEEDS).isNotNull();
+        throw new AssertionError("no violation within " + MOST_SEEDS + " seeds");
     }
 
     static Stream<String> garbageMutants() {
@@ -53,13 +93,10 @@ class MutantsTest {
     @MethodSource("garbageMutants")
     void garbageMutant_isFoundByTheRulesOfGarbage(String mutant, TestReporter reporter) {
         Conduct conduct = GarbageMutants.all().get(mutant);
-        Optional<String> found = LongStream.rangeClosed(1, MOST_SEEDS)
-                .filter(Simulation::holds)
-                .boxed()
-                .flatMap(seed -> garbage(seed, conduct))
-                .findFirst();
-        reporter.publishEntry(mutant, found.orElse("not found"));
-        assertThat(found).as("a violation within %s seeds", MOST_SEEDS).isPresent();
+        requireFound(
+                mutant,
+                reporter,
+                seed -> Simulation.holds(seed) ? garbage(seed, conduct).findFirst() : Optional.empty());
     }
 
     private static Stream<String> garbage(long seed, Conduct conduct) {
@@ -67,6 +104,6 @@ class MutantsTest {
         return new Checker(50_000)
                 .judge(outcome.history()).violations().stream()
                         .filter(violation -> violation.kind() == Violation.Kind.GARBAGE)
-                        .map(violation -> "seed " + seed + ": " + violation.explanation());
+                        .map(Violation::explanation);
     }
 }
