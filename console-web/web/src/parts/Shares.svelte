@@ -32,7 +32,7 @@
         {#each shares.slice(0, MOST) as each, at (at)}
           <tr>
             <td class="cut" title={each.owner}><b>{each.owner}</b></td>
-            <td class="dim wide">weight {each.weight}</td>
+            <td class="dim wide">{each.weight > 0 ? `weight ${each.weight}` : ''}</td>
             <td class="right num">{each.owedMillis > 0 ? `is owed ${time(each.owedMillis)}` : ''}</td>
             <td class="right num">{each.percent} % of late</td>
             <td class="right num dim wide">{time(each.totalMillis)} in all</td>

@@ -22,7 +22,9 @@ public record Lending(Map<String, Integer> weights, Set<String> labels, When whe
         weights = Map.copyOf(weights);
         labels = JobNeeds.labels(labels);
         weights.forEach((owner, weight) -> {
-            if (weight < 1 || weight > Ledger.MOST_WEIGHT) {
+            if (owner.isBlank()) {
+                throw new IllegalArgumentException("a weight is somebody's: OWNER=" + weight);
+            } else if (weight < 1 || weight > Ledger.MOST_WEIGHT) {
                 throw new IllegalArgumentException(
                         "the weight of " + owner + " is 1 to " + Ledger.MOST_WEIGHT + ", not " + weight);
             }

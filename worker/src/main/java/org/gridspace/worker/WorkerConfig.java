@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     strongest that this machine gives, and strangers' tasks only at the full level
  * @param secret the file with its user's secret, see {@link OwnerSecret}
  * @param hold how long a task stays this worker's without a sign of life, 1 second or more
+ * @param isHoldFixed whether that is so for young tasks, too, which otherwise may be held more briefly
  * @param memory the most memory, in bytes, that all children together may take; where it's too small for the slots, there are
  *     fewer of them, which is said at the start
  * @param rights the text of a policy, in place of the file; null for the file
@@ -34,6 +35,7 @@ public record WorkerConfig(
         @Nullable SandboxLevel sandbox,
         Path secret,
         Duration hold,
+        boolean isHoldFixed,
         long memory,
         @Nullable String rights,
         boolean alone,
@@ -66,6 +68,7 @@ public record WorkerConfig(
                 null,
                 OwnerSecret.defaultFile(),
                 USUAL_HOLD,
+                false,
                 MachineMemory.threeQuarters(),
                 null,
                 false,
@@ -74,49 +77,57 @@ public record WorkerConfig(
 
     /** The same with that many slots. */
     public WorkerConfig withSlots(int count) {
-        return new WorkerConfig(network, policy, count, sandbox, secret, hold, memory, rights, alone, lending);
+        return new WorkerConfig(
+                network, policy, count, sandbox, secret, hold, isHoldFixed, memory, rights, alone, lending);
     }
 
     /** The same with that sandbox. */
     public WorkerConfig withSandbox(@Nullable SandboxLevel level) {
-        return new WorkerConfig(network, policy, slots, level, secret, hold, memory, rights, alone, lending);
+        return new WorkerConfig(
+                network, policy, slots, level, secret, hold, isHoldFixed, memory, rights, alone, lending);
     }
 
     /** The same with that file for the user's secret. */
     public WorkerConfig withSecret(Path file) {
-        return new WorkerConfig(network, policy, slots, sandbox, file, hold, memory, rights, alone, lending);
+        return new WorkerConfig(
+                network, policy, slots, sandbox, file, hold, isHoldFixed, memory, rights, alone, lending);
     }
 
-    /** The same with holds that long. */
+    /** The same with all holds that long. */
     public WorkerConfig withHold(Duration duration) {
-        return new WorkerConfig(network, policy, slots, sandbox, secret, duration, memory, rights, alone, lending);
+        return new WorkerConfig(
+                network, policy, slots, sandbox, secret, duration, true, memory, rights, alone, lending);
     }
 
     /** The same with that ceiling on the memory of all children together, in bytes. */
     public WorkerConfig withMemory(long bytes) {
-        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, bytes, rights, alone, lending);
+        return new WorkerConfig(
+                network, policy, slots, sandbox, secret, hold, isHoldFixed, bytes, rights, alone, lending);
     }
 
     /** The same for a program that nobody else gives tasks to. */
     public WorkerConfig forOneProgram() {
-        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, memory, rights, true, lending);
+        return new WorkerConfig(
+                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, true, lending);
     }
 
     /** The same with a policy that is in no file. */
     public WorkerConfig withRights(String text) {
-        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, memory, text, alone, lending);
+        return new WorkerConfig(
+                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, text, alone, lending);
     }
 
     /** The same on these terms. */
     public WorkerConfig withLending(Lending terms) {
-        return new WorkerConfig(network, policy, slots, sandbox, secret, hold, memory, rights, alone, terms);
+        return new WorkerConfig(
+                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, alone, terms);
     }
 
     /** Holds may be brief unless their length was chosen, or a task under that policy could do something outside that is done twice then. */
     Holds holds(SandboxProfile profile) {
         boolean isContained =
                 profile.hosts().isEmpty() && profile.paths().stream().noneMatch(GrantedPath::writable);
-        return new Holds(hold.toMillis(), hold.equals(USUAL_HOLD) && isContained && !alone, System::nanoTime);
+        return new Holds(hold.toMillis(), !isHoldFixed && isContained && !alone, System::nanoTime);
     }
 
     /**

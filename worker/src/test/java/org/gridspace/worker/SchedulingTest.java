@@ -84,7 +84,7 @@ class SchedulingTest {
         await().atMost(TestGrid.PATIENCE).until(() -> {
             pool.invokeAll(Collections.nCopies(2 * count, Scheduled.takes(1)));
             return pool.explain().stream()
-                            .filter(line -> line.matches("worker .*: [1-9]\\d* results.*"))
+                            .filter(line -> line.matches("worker .*: results [1-9].*"))
                             .count()
                     == count;
         });
@@ -156,7 +156,7 @@ class SchedulingTest {
         });
         pool.close();
         assertThat(pool.explain()).filteredOn(line -> line.contains("outvoted")).hasSize(1);
-        assertThat(pool.explain()).anyMatch(line -> line.matches("quorum 2: .* That took \\d+ runs.*"));
+        assertThat(pool.explain()).anyMatch(line -> line.matches("quorum 2: .* Runs: \\d+, \\d+ % more.*"));
     }
 
     @Test
@@ -188,7 +188,8 @@ class SchedulingTest {
                     .toList();
             assertThat(all.stream().map(GridFuture::join)).containsOnly("done");
             assertThat(all)
-                    .anyMatch(each -> each.history().toString().matches(".*failed at .*not here.*retry 1 of 5.*"));
+                    .anyMatch(each -> each.history().toString().matches(".*failed at .*not here.*retry 1 of 5.*")
+                            && each.attempts() > 1);
         }
         try (GridExecutor pool = job(JobOptions.builder().needs("odd").retries(1))) {
             assertThatThrownBy(
@@ -215,7 +216,7 @@ class SchedulingTest {
     void deadline_ofTasksThatRunOrWait_failsThem() {
         try (GridExecutor pool = job(JobOptions.builder().needs("good").deadline(Duration.ofSeconds(1)))) {
             for (var each : List.of(pool.submit(Scheduled.endless()), pool.submit(Scheduled.endless()))) {
-                assertThatThrownBy(() -> each.get(2, MINUTES)).hasMessageContaining("has missed its deadline of PT1S");
+                assertThatThrownBy(() -> each.get(2, MINUTES)).hasMessageContaining("has missed its deadline of 1 s");
             }
         }
     }

@@ -87,6 +87,7 @@ final class GrantedTasks {
 
     /** A task's future was cancelled. */
     void withdraw(SubmittedTask submitted, boolean mayInterrupt) {
+        submitted.future().happened("cancelled");
         dispatcher.end(submitted.number(), mayInterrupt);
         life.drop(submitted);
     }
@@ -150,6 +151,7 @@ final class GrantedTasks {
 
         @Override
         public CompletableFuture<Vote> read(ResultEntry result) {
+            submitted.future().answered();
             var vote = new CompletableFuture<Vote>();
             TaskFuture<?> trial = submitted.future().twin();
             threads.execute(

@@ -31,7 +31,7 @@ public interface GridFuture<T extends @Nullable Object> extends Future<T>, Compl
     Optional<String> worker();
 
     /**
-     * How many workers are known to have begun the task, 0 or more: one, unless a worker was lost or ended meanwhile. Those that had it for less than a
+     * How many workers are known to have begun the task, 0 or more: one, unless a worker was lost or ended meanwhile, or its job has it run several times. Those that had it for less than a
      * moment aren't known, unless they brought the result. Asks the space each time.
      *
      * @throws GridUnavailable if the space can't be asked

@@ -51,6 +51,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V> impleme
     private @Nullable Stage stage;
     private @Nullable StringBuilder printed;
     private List<String> history = List.of();
+    private int answers;
     private boolean ended;
 
     /**
@@ -161,6 +162,15 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V> impleme
         printed.append(lines, 0, Math.min(lines.length(), MAX_OUTPUT - printed.length()));
     }
 
+    /** One more of its copies has ended. */
+    synchronized void answered() {
+        answers++;
+    }
+
+    private synchronized int answers() {
+        return answers;
+    }
+
     /** One more line of its {@link #history}. */
     synchronized void happened(String line) {
         if (history.size() < MAX_HISTORY) {
@@ -245,7 +255,8 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V> impleme
     @Override
     public int attempts() {
         TaskInquiry asked = inquiry;
-        int last = worker == null ? 0 : 1; // looked at first: its sign goes before its result comes
+        int last =
+                Math.max(answers(), worker == null ? 0 : 1); // looked at first: its sign goes before its result comes
         return asked == null ? last : last + asked.attempts(number);
     }
 

@@ -77,7 +77,7 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
             return Optional.of("is of an earlier release");
         } else if (number(worker, MEMORY) < memoryBytes) {
             return Optional.of("gives a task " + (number(worker, MEMORY) >> 20) + " MiB, not " + (memoryBytes >> 20)
-                    + " (its policy's memory)");
+                    + " MiB (its policy's memory)");
         }
         long has = number(worker, "slots");
         return has < slots ? Optional.of("has " + has + " of the " + slots + " slots (--slots)") : Optional.empty();

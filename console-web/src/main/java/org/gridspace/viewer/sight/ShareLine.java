@@ -10,16 +10,16 @@ import org.gridspace.job.Share;
 /**
  * What one owner has had of one worker, or of all. Times are processor time in milliseconds. Immutable.
  *
- * @param worker its machine and process; empty for all
+ * @param worker as people call it; empty for all
  * @param owner as people call it
- * @param weight the greatest that it has there
+ * @param weight 0 if it differs among the workers
  * @param percent its part of all that was used there of late
  */
 public record ShareLine(
         String worker, String owner, int weight, long recentMillis, int percent, long totalMillis, long owedMillis) {
     /** Those of one worker. */
-    public static List<ShareLine> of(GridWorker worker) {
-        return lines(worker.address(), Share.of(worker.attributes()));
+    public static List<ShareLine> of(String worker, Map<String, String> attributes) {
+        return lines(worker, Share.of(attributes));
     }
 
     /** Those of all together. */
@@ -32,7 +32,7 @@ public record ShareLine(
                         share,
                         (one, other) -> new Share(
                                 one.owner(),
-                                Math.max(one.weight(), other.weight()),
+                                one.weight() == other.weight() ? one.weight() : 0,
                                 one.recentMillis() + other.recentMillis(),
                                 one.totalMillis() + other.totalMillis(),
                                 one.owedMillis() + other.owedMillis())));

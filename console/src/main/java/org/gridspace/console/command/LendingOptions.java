@@ -24,7 +24,7 @@ final class LendingOptions {
             names = "--share",
             paramLabel = "OWNER=WEIGHT",
             description =
-                    "How much processor time an owner gets beside others; may be repeated. `gridspace shares` names owners. Default: 1 each.")
+                    "How much processor time an owner gets beside others, as a whole number; may be repeated. `gridspace shares` names owners. Default: 1 each.")
     private Map<String, Integer> weights = new LinkedHashMap<>();
 
     @Option(

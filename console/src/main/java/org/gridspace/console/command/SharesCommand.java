@@ -6,8 +6,11 @@ import java.util.stream.Stream;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
+import org.gridspace.discovery.FoundMember;
+import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.JobNeeds;
+import org.gridspace.job.Owner;
 import org.gridspace.viewer.sight.GridWorker;
 import org.gridspace.viewer.sight.ShareLine;
 import org.gridspace.viewer.words.Amounts;
@@ -33,18 +36,19 @@ public final class SharesCommand extends GridCommand {
 
     @Override
     public Integer call() throws Exception {
-        List<GridWorker> workers;
+        List<MemberInfo> workers;
         try (GridLookup grid = network.lookup(err())) {
             workers = grid.workers().stream()
-                    .map(worker ->
-                            GridWorker.of(worker.info().address(), worker.info().attributes()))
-                    .sorted(Comparator.comparing(GridWorker::address))
+                    .map(FoundMember::info)
+                    .sorted(Comparator.comparing(MemberInfo::id))
                     .toList();
         }
         List<ShareLine> each = workers.stream()
-                .flatMap(worker -> ShareLine.of(worker).stream())
+                .flatMap(worker -> ShareLine.of(name(worker), worker.attributes()).stream())
                 .toList();
-        List<ShareLine> all = ShareLine.ofAll(workers);
+        List<ShareLine> all = ShareLine.ofAll(workers.stream()
+                .map(worker -> GridWorker.of(worker.address(), worker.attributes()))
+                .toList());
         if (output.json()) {
             Json.print(out(), Json.object("shares", each, "all", all));
         } else if (each.isEmpty()) {
@@ -55,7 +59,7 @@ public final class SharesCommand extends GridCommand {
                     .forEach(line -> table.add(
                             line.worker().isEmpty() ? "all" : line.worker(),
                             line.owner(),
-                            Integer.toString(line.weight()),
+                            line.weight() == 0 ? "-" : Integer.toString(line.weight()),
                             Amounts.time(line.recentMillis()),
                             line.percent() + " %",
                             Amounts.time(line.totalMillis()),
@@ -65,11 +69,17 @@ public final class SharesCommand extends GridCommand {
         if (!output.json()) {
             workers.stream()
                     .filter(worker -> worker.attributes().containsKey(JobNeeds.RESTING))
-                    .map(worker -> worker.address() + " takes no tasks: "
+                    .map(worker -> name(worker) + " takes no tasks: "
                             + worker.attributes().get(JobNeeds.RESTING))
                     .forEach(line -> out().println(DeathCertificate.cleaned(line, DeathCertificate.MAX_LINE)));
         }
         out().flush();
         return ExitCode.DONE.number();
+    }
+
+    /** As in the lines and histories of tasks. */
+    private static String name(MemberInfo worker) {
+        return worker.id().toString().split("-", 2)[0] + " of "
+                + Owner.of(worker.attributes().get(Owner.ATTRIBUTE)).name();
     }
 }

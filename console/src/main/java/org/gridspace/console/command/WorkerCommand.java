@@ -2,6 +2,7 @@ package org.gridspace.console.command;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.gridspace.console.outcome.CommandFailed;
@@ -73,6 +74,14 @@ public final class WorkerCommand extends GridCommand {
             })
     private @Nullable String memory;
 
+    @Option(
+            names = "--hold",
+            paramLabel = "TIME",
+            converter = Milliseconds.class,
+            description =
+                    "How long a task stays this worker's without a sign of life. Default: 10s, and less for one that has just begun.")
+    private @Nullable Long holdMillis;
+
     @Override
     public Integer call() throws Exception {
         ProcessGuard.watch("worker");
@@ -92,7 +101,9 @@ public final class WorkerCommand extends GridCommand {
     }
 
     private WorkerConfig config(GridNetwork grid, Path file, @Nullable SandboxLevel level) {
-        WorkerConfig config = WorkerConfig.of(grid, file).withSandbox(level).withLending(lending.lending());
+        WorkerConfig usual = WorkerConfig.of(grid, file).withSandbox(level).withLending(lending.lending());
+        Long hold = holdMillis;
+        WorkerConfig config = hold == null ? usual : Misuse.told(() -> usual.withHold(Duration.ofMillis(hold)));
         Integer count = slots;
         WorkerConfig counted = count == null ? config : Misuse.told(() -> config.withSlots(count));
         String size = memory;

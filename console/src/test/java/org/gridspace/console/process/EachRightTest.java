@@ -76,6 +76,12 @@ class EachRightTest {
                         "submit-jobs: task",
                         "run-jobs:");
 
+        await().atMost(Launched.LONGEST).until(() -> {
+            Launched shares = start("admin", "shares" + options);
+            shares.awaitExit(Launched.LONGEST);
+            return shares.out().stream().anyMatch(line -> line.matches("\\w{8} of attic +ada +1 .*"));
+        });
+
         Launched asked = start("attic", "console --link");
         assertThat(asked.awaitExit(Launched.LONGEST)).isZero();
         URI link = URI.create(asked.out().get(0));

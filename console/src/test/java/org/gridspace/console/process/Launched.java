@@ -118,6 +118,9 @@ final class Launched implements AutoCloseable {
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", classPath, MAIN));
         command.addAll(List.of(args));
+        if (classPath.startsWith(SHIPPED) && args.length > 0 && args[0].equals("worker")) {
+            command.addAll(List.of("--hold", "10s")); // on a busy machine a brief one ends, and a task prints twice
+        }
         return command;
     }
 

@@ -86,12 +86,13 @@ public final class Permits {
     }
 
     /** The same for a member, or with null for all together, at a limit. */
-    public String refusal(@Nullable Member member, Limit limit) {
+    public String refusal(@Nullable Member member, Limit limit, long has) {
         String who = member == null ? "all members together" : member.toString();
         String text =
                 who + " would be beyond the limit " + limit + "=" + most(limit, member) + " in the space " + space;
         warn(who + " " + limit, text);
-        return text + ". Nothing happened; `gridspace access " + space + " FILE` sets limits";
+        return text + ", with " + has + " there now. Nothing happened; `gridspace access " + space
+                + " FILE` sets limits";
     }
 
     private void warn(String key, String text) {

@@ -70,7 +70,7 @@ final class Account {
     }
 
     String refusal(Limit limit) {
-        return permits.refusal(member, limit);
+        return permits.refusal(member, limit, kept(limit));
     }
 
     /** So much more is on its way to the engine. */

@@ -22,7 +22,11 @@ public record Hours(LocalTime from, LocalTime until) {
         if (!parts.matches()) {
             throw new IllegalArgumentException("hours are such as 19:30-07:00 or 22-6, not '" + text + "'");
         }
-        return new Hours(time(parts, 1), time(parts, 3));
+        var hours = new Hours(time(parts, 1), time(parts, 3));
+        if (hours.from.equals(hours.until) && !hours.equals(ALL)) {
+            throw new IllegalArgumentException("'" + text + "' could be always or never; the whole day is 0-24");
+        }
+        return hours;
     }
 
     private static LocalTime time(Matcher parts, int group) {

@@ -120,7 +120,7 @@ final class Candidate {
     /** What speaks for it and against it. */
     String reasons(long inputBytes) {
         var parts = new ArrayList<String>();
-        parts.add(granted + bounded(offer.others, MOST_PLACES) + " of " + places(1) + " slots taken");
+        parts.add(granted + bounded(offer.others, MOST_PLACES) + " of " + places(1) + " places taken");
         parts.add("load " + bounded(offer.load, 10_000) + " %");
         parts.add(done == 0 && offer.taskMillis == null ? "no task so far" : Math.round(millis(0)) + " ms a task");
         parts.add(done > 0 || Boolean.TRUE.equals(offer.hasCode) ? "has the code" : "lacks the code");
@@ -133,7 +133,7 @@ final class Candidate {
 
     /** One line for people. */
     String standing(long inputBytes) {
-        return this + ": " + done + " results; " + (isPresent ? reasons(inputBytes) : "offers no more");
+        return this + ": results " + done + "; " + (isPresent ? reasons(inputBytes) : "offers no more");
     }
 
     @Override

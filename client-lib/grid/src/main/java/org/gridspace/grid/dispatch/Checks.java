@@ -45,13 +45,13 @@ final class Checks {
         long tasks = agreed + believed + undecided;
         return String.format(
                 Locale.ROOT,
-                "quorum %d: %d of %d tasks were checked; %d had a wrong result among theirs, %d found no majority. That took %d runs, %.0f %% more than one each",
+                "quorum %d: %d of %d tasks were checked; %d had a wrong result among theirs, %d found no majority. Runs: %d, %.0f %% more than one each",
                 quorum,
                 agreed + undecided,
                 tasks,
                 disputed,
                 undecided,
                 runs,
-                100.0 * Math.max(0, runs - tasks) / Math.max(1, tasks));
+                tasks == 0 ? 0 : 100.0 * (runs - tasks) / tasks);
     }
 }

@@ -1,6 +1,8 @@
 package org.gridspace.grid.dispatch;
 
+import java.math.BigDecimal;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -8,6 +10,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -125,8 +128,15 @@ final class Docket implements Grants.Listener {
             String where = task.grants().isEmpty()
                     ? "waited for a worker"
                     : "was with " + task.grants().get(0).to();
-            fail(task, "has missed its deadline of " + terms.deadline() + ", and " + where);
+            fail(
+                    task,
+                    "has missed its deadline of " + seconds(Objects.requireNonNull(terms.deadline())) + " s, and "
+                            + where);
         }
+    }
+
+    private static String seconds(Duration time) {
+        return BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString();
     }
 
     private void fail(Case task, String why) {

@@ -59,9 +59,8 @@ final class Reputation {
     /** One line for people. */
     @Override
     public String toString() {
-        String line = owner + " agreed " + agreed + " times";
-        line += outvoted == 0 ? "" : ", was outvoted " + outvoted + (outvoted == 1 ? " time" : " times");
-        line += isShutOut() ? " and got no more work" : "";
-        return line + (unchecked == 0 ? "" : "; " + unchecked + " of its results were believed unchecked");
+        String line = owner + ": agreed " + agreed + (outvoted == 0 ? "" : ", outvoted " + outvoted);
+        line += isShutOut() ? ", and got no more work" : "";
+        return line + (unchecked == 0 ? "" : ", believed unchecked " + unchecked);
     }
 }

@@ -79,7 +79,7 @@ final class Roll {
                 bestMillis = Math.min(millis, bestMillis);
             }
         }
-        String rank = among == 1 ? "the only one with room" : "the quickest of " + among;
+        String rank = among == 1 ? "the only one that may have it now" : "the quickest of " + among;
         return best == null ? null : new Choice(best, rank + ": " + best.reasons(inputBytes));
     }
 
@@ -109,7 +109,11 @@ final class Roll {
     }
 
     List<String> workerLines() {
-        return workers.values().stream().map(each -> each.standing(inputBytes)).toList();
+        return workers.isEmpty()
+                ? List.of("no worker has offered")
+                : workers.values().stream()
+                        .map(each -> each.standing(inputBytes))
+                        .toList();
     }
 
     List<String> ownerLines() {
