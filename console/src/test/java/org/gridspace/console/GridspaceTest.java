@@ -61,7 +61,7 @@ class GridspaceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"node", "shares"})
+    @ValueSource(strings = {"node", "history"})
     void execute_commandThatIsNotThereYet_isUnknown(String command) {
         Ran ran = Ran.gridspace(command);
         assertThat(ran.exitCode()).isEqualTo(2);
@@ -112,7 +112,9 @@ class GridspaceTest {
                 Arguments.of("space a --data d --replicas 2", "gridspace space: --replicas 2: 1, 3, 5 or 7"),
                 Arguments.of("worker --policy", "gridspace worker: missing --policy FILE"),
                 Arguments.of("worker --policy p --slots 0", "gridspace worker: a worker has 1 to 512 slots, not 0"),
-                Arguments.of("worker --policy p --when idle", "gridspace worker: --when idle is not available yet"),
+                Arguments.of(
+                        "worker --policy p --idle-after 5m",
+                        "gridspace worker: --idle-after and --idle-load are for --when idle"),
                 Arguments.of("worker --policy p --when never", "gridspace worker: --when never: always or idle"),
                 Arguments.of(
                         "worker --policy p --sandbox x",
