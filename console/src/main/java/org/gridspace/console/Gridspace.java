@@ -20,6 +20,7 @@ import org.gridspace.console.command.KeysCommand;
 import org.gridspace.console.command.LogsCommand;
 import org.gridspace.console.command.LsCommand;
 import org.gridspace.console.command.NewCommand;
+import org.gridspace.console.command.NodeCommand;
 import org.gridspace.console.command.PeersCommand;
 import org.gridspace.console.command.PolicyCommand;
 import org.gridspace.console.command.ReadCommand;
@@ -147,6 +148,7 @@ public final class Gridspace implements Runnable {
 
     private static Map<String, Supplier<Object>> commands() {
         var commands = new LinkedHashMap<String, Supplier<Object>>();
+        commands.put("node", NodeCommand::new);
         commands.put("tracker", TrackerCommand::new);
         commands.put("space", SpaceCommand::new);
         commands.put("worker", WorkerCommand::new);

@@ -23,9 +23,7 @@ class GridspaceTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "tracker",
-                "space",
+            strings = {"node", "tracker", "space",
                 "worker",
                 "demo",
                 "run",
@@ -61,7 +59,7 @@ class GridspaceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"node", "history"})
+    @ValueSource(strings = {"history"})
     void execute_commandThatIsNotThereYet_isUnknown(String command) {
         Ran ran = Ran.gridspace(command);
         assertThat(ran.exitCode()).isEqualTo(2);

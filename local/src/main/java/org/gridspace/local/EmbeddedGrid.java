@@ -63,7 +63,6 @@ public final class EmbeddedGrid extends ForwardingGrid {
      * @throws GridUnavailable if it doesn't come up
      */
     public static EmbeddedGrid start(LocalOptions options) {
-        requireLinux();
         try (var started = new Undo()) {
             JarCopies jars = started.later(new JarCopies());
             List<String> groups = List.of("gridspace-local-" + UUID.randomUUID());
@@ -82,14 +81,6 @@ public final class EmbeddedGrid extends ForwardingGrid {
             return new EmbeddedGrid(jars, tracker, fleet, space, grid);
         } catch (IOException | NameTaken e) {
             throw new GridUnavailable("the embedded grid doesn't start: " + e.getMessage(), e);
-        }
-    }
-
-    private static void requireLinux() {
-        String system = System.getProperty("os.name", "");
-        if (!system.equals("Linux")) {
-            throw new GridUnavailable("Grid.local needs Linux, whose sandbox its workers use, and this is " + system
-                    + ": Grid.inProcess() runs the same program here, and Grid.connect(...) on a grid elsewhere");
         }
     }
 

@@ -1,6 +1,9 @@
 package org.gridspace.local;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +52,11 @@ final class WorkerCommandLine {
         Path policy = options.policy();
         if (policy == null) {
             var rights = new TaskRights(options);
-            command.addAll(List.of("--memory", Long.toString(rights.memoryOfAll()), "--rights", rights.policy()));
+            command.addAll(List.of(
+                    "--memory",
+                    Long.toString(rights.memoryOfAll()),
+                    "--encoded-rights",
+                    URLEncoder.encode(rights.policy(), UTF_8)));
         } else {
             command.addAll(List.of("--policy", policy.toAbsolutePath().toString()));
         }

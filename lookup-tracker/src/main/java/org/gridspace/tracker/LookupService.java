@@ -177,15 +177,21 @@ final class LookupService implements EmbeddedRegistrar.Administered {
 
     /** Lets the tracker list itself. One that was restarted finds the words of its former life and corrects them. */
     private void describe(EmbeddedRegistrar registrar) throws IOException {
-        ServiceID id = registrar.registrar().getServiceID();
+        registrar.describe(
+                new Peer(),
+                new FoundMember(info(registrar.registrar()), Instant.now().truncatedTo(ChronoUnit.SECONDS)).peer());
+    }
+
+    /** What it says of itself. */
+    MemberInfo info(ServiceRegistrar registrar) {
+        ServiceID id = registrar.getServiceID();
         String place = address().toString();
-        MemberInfo info = new MemberInfo(
+        return new MemberInfo(
                 MemberInfo.TRACKER,
                 place,
                 new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()),
                 place,
                 http == null ? Map.of() : Map.of("http", http.toString()));
-        registrar.describe(new Peer(), new FoundMember(info, Instant.now().truncatedTo(ChronoUnit.SECONDS)).peer());
     }
 
     /** Where it answers discovery. */

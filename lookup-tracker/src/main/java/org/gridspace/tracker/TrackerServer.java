@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import net.jini.core.lookup.ServiceRegistrar;
 import org.gridspace.discovery.CodebaseJar;
 import org.gridspace.discovery.FoundMember;
+import org.gridspace.discovery.GridMember;
+import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.LocalHttp;
+import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.Registrations;
 import org.gridspace.discovery.RiverLogging;
 import org.gridspace.discovery.TrackerAddress;
@@ -153,6 +156,29 @@ public final class TrackerServer implements AutoCloseable {
             throw new IllegalStateException("this Java has no module jdk.httpserver");
         }
         return http;
+    }
+
+    /**
+     * Registers with other trackers, whose members then use this one, too. Its own address among them is left out.
+     *
+     * @param insecureNetwork as it was started
+     */
+    public void introduceTo(List<TrackerAddress> trackers, boolean insecureNetwork) throws IOException {
+        List<TrackerAddress> others =
+                trackers.stream().filter(other -> !other.equals(address())).toList();
+        if (!others.isEmpty()) {
+            MemberInfo self = service.info(service.registrar());
+            var network = new GridNetwork(others, List.of(), GridNetwork.LOOPBACK, insecureNetwork);
+            GridMember member = GridMember.join(network, self, service.registrar());
+            synchronized (closings) {
+                closings.push(member::close);
+            }
+        }
+    }
+
+    /** Whether it was closed, or an administrator has ended it. */
+    public boolean hasEnded() {
+        return closed.getCount() == 0;
     }
 
     /** Waits until it has ended, because it was closed or because an administrator has ended it. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
+import org.gridspace.disk.Os;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.OfferedJava;
 import org.gridspace.job.OwnerSecret;
@@ -63,14 +64,20 @@ final class Admission {
                                     ? "no tasks, as it can't tell this user's own"
                                     : "only this user's own tasks")
                             + ", refusing strangers' ("
-                            + (held
-                                    ? "--sandbox " + level + " would take them"
-                                    : "they would not be held to this policy; strict.policy has Java's own layer,"
-                                            + " which can")
+                            + whyNoStrangers(level, held)
                             + ")"
                             + more);
         }
         return new Admission(meets(level), strangers, config.alone(), secret);
+    }
+
+    private static String whyNoStrangers(SandboxLevel level, boolean held) {
+        if (!Os.isLinux()) {
+            return "only Linux has the walls and limits that hold them, and this is " + Os.other();
+        }
+        return held
+                ? "--sandbox " + level + " would take them"
+                : "they would not be held to this policy; strict.policy has Java's own layer, which can";
     }
 
     /** The same rules for tasks that run at another level than most of the worker's, without a word in the log. */

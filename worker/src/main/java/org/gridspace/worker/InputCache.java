@@ -6,7 +6,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -21,6 +20,7 @@ import org.gridspace.client.piece.FolderStream;
 import org.gridspace.client.piece.PieceInput;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.client.piece.StoredBytes;
+import org.gridspace.disk.Os;
 import org.gridspace.worker.sandbox.FileTree;
 
 /**
@@ -279,7 +279,7 @@ final class InputCache {
     /** For everybody, as children may be other users. */
     private static void makeReadable(Path path) throws IOException {
         String rights = Files.isDirectory(path) ? "rwxr-xr-x" : "r--r--r--";
-        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(rights));
+        Os.setMode(path, rights);
     }
 
     private static void delete(Path place) {

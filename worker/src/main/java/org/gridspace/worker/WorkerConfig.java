@@ -61,18 +61,39 @@ public record WorkerConfig(
 
     /** One slot a processor, the strongest sandbox there is, holds of 10 seconds, three quarters of the machine's memory. */
     public static WorkerConfig of(GridNetwork network, Path policy) {
+        return draft(policy).in(network);
+    }
+
+    /** The same before it's known {@linkplain #in where}: this doesn't settle which keys the process has. */
+    public static WorkerConfig draft(Path policy) {
         return new WorkerConfig(
-                network,
+                GridNetwork.loopback(),
                 policy,
                 Math.min(MAX_SLOTS, Runtime.getRuntime().availableProcessors()),
                 null,
-                OwnerSecret.defaultFile(),
+                OwnerSecret.localFile(),
                 USUAL_HOLD,
                 false,
                 MachineMemory.threeQuarters(),
                 null,
                 false,
                 Lending.STANDARD);
+    }
+
+    /** The same as a member of that network, with the secret that this process has now. */
+    public WorkerConfig in(GridNetwork other) {
+        return new WorkerConfig(
+                other,
+                policy,
+                slots,
+                sandbox,
+                OwnerSecret.defaultFile(),
+                hold,
+                isHoldFixed,
+                memory,
+                rights,
+                alone,
+                lending);
     }
 
     /** The same with that many slots. */

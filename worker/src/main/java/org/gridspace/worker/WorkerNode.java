@@ -60,10 +60,13 @@ public final class WorkerNode implements AutoCloseable {
     private final GridDiscovery discovery;
     private final GridMember member;
     private volatile String resting = "";
-    private boolean closed; // guarded by this
+    private String notFree; // guarded by this, as all below
+    private boolean isPaused;
+    private boolean closed;
 
     private WorkerNode(WorkerConfig config, SandboxProfile profile, Sandbox sandbox, @Nullable IdleWatch watch) {
         this.watch = watch;
+        this.notFree = watch == null ? "" : "the machine hasn't been looked at yet";
         this.config = config;
         this.sandbox = sandbox;
         admission = Admission.at(sandbox.level(), sandbox.holdsStrangers(), sandbox.missing(), config);
@@ -96,6 +99,11 @@ public final class WorkerNode implements AutoCloseable {
      * @throws IOException if no child process can be started
      */
     public static WorkerNode start(WorkerConfig config) throws PolicyProblem, IOException {
+        return start(config, false);
+    }
+
+    /** As {@link #start(WorkerConfig)}, and {@linkplain #pause paused} from the beginning if told so. */
+    public static WorkerNode start(WorkerConfig config, boolean isPaused) throws PolicyProblem, IOException {
         SandboxProfile profile = config.profile();
         When when = config.lending().when();
         IdleWatch watch = when.isAlways() ? null : new IdleWatch(when, Path.of(System.getProperty(MACHINE, "/")));
@@ -115,6 +123,7 @@ public final class WorkerNode implements AutoCloseable {
             sandbox.close();
             throw e;
         }
+        node.pause(isPaused);
         node.begin();
         return node;
     }
@@ -134,7 +143,6 @@ public final class WorkerNode implements AutoCloseable {
 
     private void begin() {
         if (watch != null) {
-            workshop.suspend(true);
             watch.start(this::rest);
         }
         if (!config.alone()) {
@@ -158,11 +166,39 @@ public final class WorkerNode implements AutoCloseable {
     }
 
     /** @param why empty if it may work */
-    private void rest(String why) {
-        workshop.suspend(!why.isEmpty());
-        resting = why;
-        Bookkeeper.LOG.log(Level.INFO, why.isEmpty() ? "Takes tasks: the machine is free" : "Takes no tasks: " + why);
-        announce();
+    private synchronized void rest(String why) {
+        notFree = why;
+        restIfDue();
+        Bookkeeper.LOG.log(
+                Level.INFO, resting.isEmpty() ? "Takes tasks: the machine is free" : "Takes no tasks: " + resting);
+    }
+
+    /** Gives all tasks back, ends all children and takes nothing; or works again as its terms allow. Returns at once. */
+    public synchronized void pause(boolean is) {
+        if (!closed) {
+            isPaused = is;
+            sandbox.keepSpares(!is);
+            restIfDue();
+        }
+    }
+
+    private void restIfDue() {
+        String why = isPaused ? "it is paused" : notFree;
+        if (!why.equals(resting)) {
+            resting = why;
+            workshop.suspend(!why.isEmpty());
+            announce();
+        }
+    }
+
+    /** Why it takes no tasks; empty if it does. */
+    public String resting() {
+        return resting;
+    }
+
+    /** How many tasks it runs at a time. */
+    public int slots() {
+        return config.slots();
     }
 
     private synchronized void announce() {

@@ -1,7 +1,10 @@
 package org.gridspace.worker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A worker as a process of its own, for programs that start workers themselves: {@code --tracker HOST:PORT} (repeatable),
- * {@code --policy FILE} (or the URI of one, which may be in a jar; without it, the one that ships with Gridspace) or {@code --rights TEXT} with what would be in one, {@code --slots N}, {@code --sandbox auto|LEVEL}, {@code --memory SIZE}, {@code --host ADDRESS}, {@code --hold SECONDS} and
+ * {@code --policy FILE} (or the URI of one, which may be in a jar; without it, the one that ships with Gridspace) or {@code --rights TEXT} with what would be in one ({@code --encoded-rights} has it form-encoded, as Windows garbles quotes and line breaks), {@code --slots N}, {@code --sandbox auto|LEVEL}, {@code --memory SIZE}, {@code --host ADDRESS}, {@code --hold SECONDS} and
  * {@code --alone}, if nobody but the program that starts it has tasks for it, and {@code --until-eof}, with which it ends when its standard input does: then it can't outlive the process at the other end.
  *
  * <p>Prints {@code READY worker ID HOST:PID} when it is registered or has tried for a while. Ends with 2 for wrong
@@ -112,6 +115,7 @@ public final class WorkerProcess {
                     case "--tracker" -> trackers.add(TrackerAddress.parse(value(args, ++i)));
                     case "--policy" -> policy = PolicyPlace.path(value(args, ++i));
                     case "--rights" -> rights = value(args, ++i);
+                    case "--encoded-rights" -> rights = URLDecoder.decode(value(args, ++i), UTF_8);
                     case "--host" -> host = value(args, ++i);
                     case "--slots" -> slots = Integer.valueOf(value(args, ++i));
                     case "--sandbox" -> sandbox = level(value(args, ++i));

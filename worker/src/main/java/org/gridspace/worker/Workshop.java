@@ -25,6 +25,11 @@ final class Workshop {
 
     private static final Logger LOG = System.getLogger(Workshop.class.getName());
     private static final long BEAT_MILLIS = 250;
+    
+    /** After so many beats without a task or a job's child, only every fourth does anything. */
+    private static final long CALM_BEATS = 80;
+
+    private static final long CALM_EVERY = 4;
     private static final long COUNTED_MILLIS = 3_000;
     private static final long JOB_CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long JOB_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -44,7 +49,8 @@ final class Workshop {
     private final Crew crew;
     private final ScheduledExecutorService heartbeat =
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "gridspace-heartbeat"));
-    private long jobsCheckedAtNanos = System.nanoTime(); // confined to the heartbeat
+    private long jobsCheckedAtNanos = System.nanoTime(); // confined to the heartbeat, as the next
+ private long emptyBeats;
 
     /**
      * Who a worker is.
@@ -174,6 +180,10 @@ final class Workshop {
         try {
             Moment moment = Moment.now();
             long now = moment.nanos();
+            emptyBeats = line.size() == 0 && !runners.mayHaveUsed() ? emptyBeats + 1 : 0;
+            if (emptyBeats > CALM_BEATS && emptyBeats % CALM_EVERY != 0) {
+                return;
+            }
             for (HeldTask task : line.inHand()) {
                 task.renewIfDue(moment);
                 task.sendOutput();

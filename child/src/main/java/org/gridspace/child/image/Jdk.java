@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.gridspace.disk.Os;
 import org.gridspace.disk.UserFolder;
 
 /**
@@ -57,7 +58,7 @@ public record Jdk(Path home, String version, int feature) {
     public static Optional<Jdk> at(Path home) {
         try {
             String version = released(home);
-            if (version.isEmpty() || !Files.isExecutable(home.resolve("bin/java"))) {
+            if (version.isEmpty() || !Files.isExecutable(Os.java(home))) {
                 return Optional.empty();
             }
             int feature = Runtime.Version.parse(version).feature();
@@ -83,7 +84,7 @@ public record Jdk(Path home, String version, int feature) {
 
     /** The program that starts it. */
     Path java() {
-        return home.resolve("bin/java");
+        return Os.java(home);
     }
 
     /** What an archive of classes goes with: it's good for no other build of the same version, nor for one that was installed anew. */

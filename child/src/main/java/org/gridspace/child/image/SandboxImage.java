@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.gridspace.disk.Os;
 
 /**
  * What a child is started from: a Java of this machine, whole as it is, and a folder with the child's classes. Immutable.
@@ -135,6 +136,6 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
 
     /** The program that starts the JVM. */
     public Path java() {
-        return jdk.resolve("bin").resolve("java");
+        return Os.java(jdk);
     }
 }

@@ -5,6 +5,8 @@ import java.util.Optional;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceProbe;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
 
 /**
  * A space that a tracker knows. A tracker goes on listing a dead member for up to half a minute: expect the proxy to be
@@ -14,6 +16,17 @@ import org.gridspace.client.SpaceProbe;
  * @param proxy unconnected until it's used
  */
 public record FoundSpace(SpaceAddress address, RemoteSpace proxy) {
+    /** The attribute of a space that is reached through a relay: {@code MEMBER@HOST:PORT}, where that member's own processes reach it. */
+    public static final String DIRECT = "direct";
+
+    private static String nearest(MemberInfo info) {
+        String direct = info.attributes().getOrDefault(DIRECT, "");
+        Membership keys = direct.isEmpty() ? null : Keys.ofProcess();
+        return keys != null && direct.startsWith(keys.member().name() + "@")
+                ? direct.substring(direct.indexOf('@') + 1)
+                : info.address();
+    }
+
     static FoundSpace at(SpaceAddress address) {
         return new FoundSpace(address, new RemoteSpace(address));
     }
@@ -21,7 +34,7 @@ public record FoundSpace(SpaceAddress address, RemoteSpace proxy) {
     /** The space that registered this; empty if its address can't be used. */
     public static Optional<FoundSpace> of(MemberInfo info) {
         try {
-            TrackerAddress at = TrackerAddress.parse(info.address());
+            TrackerAddress at = TrackerAddress.parse(nearest(info));
             return Optional.of(at(new SpaceAddress(at.host(), at.port(), info.id(), info.name())));
         } catch (IllegalArgumentException e) {
             return Optional.empty();

@@ -13,10 +13,11 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a grid's trackers know, kept up to date. Nothing that a member has registered is turned into an object: names,
+ * What a grid's trackers know, or its members where none of those answers and the network has {@link Gossip}. Nothing that a member has registered is turned into an object: names,
  * identities and addresses are read as text and the proxies of spaces are made here.
  *
  * <p>Thread-safe. No call but those that wait blocks for longer than a few seconds, whatever state the trackers are in.
@@ -30,7 +31,6 @@ public final class GridDiscovery implements AutoCloseable {
 
     private final GridNetwork network;
     private final TrackerSearch search;
-    private final TrackerCalls calls = new TrackerCalls();
 
     /** What the last look showed, by identity: those that a tracker has lost are still there if they answer. */
     private final Map<UUID, FoundSpace> seen = new HashMap<>();
@@ -93,14 +93,14 @@ public final class GridDiscovery implements AutoCloseable {
 
     /** All members now, the trackers included, ordered by kind and name; possibly dead ones among them. */
     public List<FoundMember> members() {
-        return calls.look(search.getRegistrars(), TrackerCalls.USUAL_NANOS).members();
+        return search.look(TrackerCalls.USUAL_NANOS).members();
     }
 
     /** As {@link #members()}, once a tracker has answered; empty if none does in time. */
     public Optional<List<FoundMember>> awaitMembers(WaitLimit limit) throws InterruptedException {
         long start = System.nanoTime();
         while (true) {
-            TrackerCalls.Look look = calls.look(search.getRegistrars(), left(limit.longest(), start));
+            TrackerCalls.Look look = search.look(left(limit.longest(), start));
             if (look.answers() > 0) {
                 return Optional.of(look.members());
             }
@@ -123,7 +123,7 @@ public final class GridDiscovery implements AutoCloseable {
         Duration patience = limit.longest();
         while (true) {
             long left = left(limit.longest(), start);
-            TrackerCalls.Look look = calls.look(search.getRegistrars(), Math.max(left, TrackerCalls.USUAL_NANOS));
+            TrackerCalls.Look look = search.look(Math.max(left, TrackerCalls.USUAL_NANOS));
             boolean isListed = false;
             for (FoundSpace space : spaces(look.members())) {
                 if (name == null || name.equals(space.address().name())) {
@@ -176,6 +176,16 @@ public final class GridDiscovery implements AutoCloseable {
         return search.await(limit);
     }
 
+    /** The trackers that answer now, by the addresses at which they were asked. */
+    List<TrackerAddress> trackers() {
+        return search.answering();
+    }
+
+    /** The member that has last answered in their place. */
+    Optional<HostPort> informant() {
+        return network.gossip().informant();
+    }
+
     /** Whether something accepts connections where a tracker should be. */
     boolean isAnythingThere() {
         return search.isAnythingThere();
@@ -188,7 +198,7 @@ public final class GridDiscovery implements AutoCloseable {
 
     /** The result of a remote call; empty if it failed or took too long. */
     <T> Optional<T> call(Callable<T> task) {
-        return calls.call(task);
+        return search.call(task);
     }
 
     @Override
@@ -202,6 +212,5 @@ public final class GridDiscovery implements AutoCloseable {
             open.close();
         }
         search.close();
-        calls.close();
     }
 }

@@ -6,7 +6,6 @@ import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.rmi.RemoteException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import net.jini.admin.JoinAdmin;
@@ -49,6 +49,7 @@ public final class GridMember implements AutoCloseable {
     private final LeaseRenewalManager leases;
     private final Instant since;
     private final CountDownLatch registered;
+    private final UUID id;
     private volatile String name;
 
     private GridMember(
@@ -60,7 +61,7 @@ public final class GridMember implements AutoCloseable {
             LeaseRenewalManager leases,
             Instant since,
             CountDownLatch registered,
-            String name) {
+            MemberInfo info) {
         this.search = search;
         this.ownsSearch = ownsSearch;
         this.join = join;
@@ -69,7 +70,8 @@ public final class GridMember implements AutoCloseable {
         this.leases = leases;
         this.since = since;
         this.registered = registered;
-        this.name = name;
+        this.id = info.id();
+        this.name = info.name();
     }
 
     /**
@@ -133,7 +135,8 @@ public final class GridMember implements AutoCloseable {
             Runnable listener) {
         CountDownLatch registered = new CountDownLatch(1 + services.size());
         Instant since = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        Entry[] attributes = {new Name(info.name()), new FoundMember(info, since).peer()};
+        var self = new FoundMember(search.gossip().describe(info, search.given()), since);
+        Entry[] attributes = {new Name(info.name()), self.peer()};
         LeaseRenewalManager leases = new LeaseRenewalManager();
         try {
             JoinManager join = new JoinManager(
@@ -150,7 +153,12 @@ public final class GridMember implements AutoCloseable {
                                 leases,
                                 configuration(registered, Marks.none(), () -> {})));
             }
-            return new GridMember(search, ownsSearch, join, marks, companions, leases, since, registered, info.name());
+            search.gossip().joined(self, () -> {
+                while (registered.getCount() > 0) {
+                    registered.countDown();
+                }
+            });
+            return new GridMember(search, ownsSearch, join, marks, companions, leases, since, registered, info);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (ConfigurationException e) {
@@ -190,7 +198,7 @@ public final class GridMember implements AutoCloseable {
                 preparer));
     }
 
-    /** Waits for the first registration, of all its services. */
+    /** Waits for the first registration, of all its services; where no tracker answers, until another member has heard of it. */
     public boolean awaitRegistered(Duration timeout) throws InterruptedException {
         return registered.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -200,17 +208,11 @@ public final class GridMember implements AutoCloseable {
         var found = new CompletableFuture<List<FoundMember>>();
         Thread asking = new Thread(
                 () -> {
-                    Map<UUID, FoundMember> all = new HashMap<>();
-                    for (ServiceRegistrar registrar : search.getRegistrars()) {
-                        try {
-                            Registrations.of(registrar)
-                                    .forEach(member ->
-                                            all.putIfAbsent(member.info().id(), member));
-                        } catch (RemoteException e) {
-                            LOG.log(Level.DEBUG, "A tracker doesn't answer", e);
-                        }
+                    try {
+                        found.complete(search.look(TrackerCalls.USUAL_NANOS).members());
+                    } catch (RejectedExecutionException e) {
+                        found.complete(List.of()); // it has left meanwhile
                     }
-                    found.complete(List.copyOf(all.values()));
                 },
                 "gridspace-neighbours");
         asking.setDaemon(true);
@@ -248,7 +250,9 @@ public final class GridMember implements AutoCloseable {
         }
         name = info.name();
         attributes.add(new Name(name));
-        attributes.add(new FoundMember(info, since).peer());
+        var self = new FoundMember(search.gossip().describe(info, search.given()), since);
+        search.gossip().replaced(self);
+        attributes.add(self.peer());
         join.replaceRegistration(proxy, attributes.toArray(Entry[]::new));
         services.forEach((id, service) -> {
             JoinManager companion = companions.get(id);
@@ -270,6 +274,7 @@ public final class GridMember implements AutoCloseable {
     /** Takes the registrations back, where trackers answer; waits for at most two seconds. */
     @Override
     public void close() {
+        search.gossip().left(id);
         Thread leave = new Thread(
                 () -> {
                     join.terminate();

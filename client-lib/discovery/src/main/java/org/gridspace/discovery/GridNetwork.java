@@ -7,6 +7,7 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.gridspace.keys.Keys;
 import org.gridspace.vocabulary.HostPort;
 
@@ -22,8 +23,10 @@ import org.gridspace.vocabulary.HostPort;
  * @param groups the Jini groups to search by multicast, and those that a tracker belongs to; {@code ""} is the public one
  * @param host the own address
  * @param insecureNetwork whether an address that others reach is allowed although nothing is authenticated; the process then does without its keys
+ * @param gossip by which members stand in for trackers, and tell of further ones
  */
-public record GridNetwork(List<TrackerAddress> trackers, List<String> groups, String host, boolean insecureNetwork) {
+public record GridNetwork(
+        List<TrackerAddress> trackers, List<String> groups, String host, boolean insecureNetwork, Gossip gossip) {
     /** The public group alone. */
     public static final List<String> PUBLIC_GROUP = List.of("");
 
@@ -48,6 +51,36 @@ public record GridNetwork(List<TrackerAddress> trackers, List<String> groups, St
         if (!insecureNetwork) {
             trackers.forEach(tracker -> requireKeysBeyondLoopback(tracker.host()));
         }
+    }
+
+    /** One that keeps to its trackers. */
+    public GridNetwork(List<TrackerAddress> trackers, List<String> groups, String host, boolean insecureNetwork) {
+        this(trackers, groups, host, insecureNetwork, Gossip.NONE);
+    }
+
+    /**
+     * The same with gossip.
+     *
+     * @param peers members to ask where no tracker answers, besides those that are remembered
+     * @throws AddressRefused if one of them may not be used
+     */
+    public GridNetwork withPeers(List<HostPort> peers) {
+        if (!insecureNetwork) {
+            peers.forEach(peer -> requireKeysBeyondLoopback(peer.host()));
+        }
+        return new GridNetwork(trackers, groups, host, insecureNetwork, Gossip.with(peers));
+    }
+
+    /**
+     * The grid of one member, whatever its trackers are, for a process that exports nothing beyond loopback.
+     *
+     * @throws AddressRefused if that member may not be used
+     */
+    public static GridNetwork around(HostPort peer, boolean insecureNetwork) {
+        var network = new GridNetwork(List.of(), List.of("around " + peer), LOOPBACK, insecureNetwork)
+                .withPeers(List.of(peer));
+        network.gossip.aim(List.of(), Set.of(), List.of(peer));
+        return network;
     }
 
     /** The loopback interface and the public group. */

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.gridspace.failure.GridUnavailable;
@@ -74,7 +76,7 @@ public final class GridSearch implements AutoCloseable {
     /**
      * The living space of that name.
      *
-     * @param name null for the only one
+     * @param name null for the only one; those of nodes count only if there is no other, and then the first by name will do
      * @throws GridUnavailable if there's none in time, or several to choose from
      */
     public FoundSpace space(@Nullable String name) throws InterruptedException {
@@ -82,15 +84,23 @@ public final class GridSearch implements AutoCloseable {
         if (found.isEmpty()) {
             throw new GridUnavailable(missing(name));
         }
-        if (name == null) {
-            List<FoundSpace> alive = discovery.spaces().stream()
-                    .filter(space -> space.isAlive(PROBE))
-                    .toList();
-            if (alive.size() > 1) {
-                throw new GridUnavailable("several spaces to choose from, name one in the address: " + names(alive));
-            }
+        return name == null ? usual().orElse(found.get()) : found.get();
+    }
+
+    /** The only one that isn't a node's; empty if all are. */
+    private Optional<FoundSpace> usual() {
+        Set<UUID> ofNodes = discovery.members().stream()
+                .map(FoundMember::info)
+                .filter(info -> info.attributes().containsKey(NodeCard.ATTRIBUTE))
+                .map(MemberInfo::id)
+                .collect(Collectors.toSet());
+        List<FoundSpace> alive = discovery.spaces().stream()
+                .filter(space -> !ofNodes.contains(space.address().spaceId()) && space.isAlive(PROBE))
+                .toList();
+        if (alive.size() > 1) {
+            throw new GridUnavailable("several spaces to choose from, name one in the address: " + names(alive));
         }
-        return found.get();
+        return alive.stream().findFirst();
     }
 
     private String missing(@Nullable String name) throws InterruptedException {
@@ -129,6 +139,20 @@ public final class GridSearch implements AutoCloseable {
         return discovery
                 .awaitMembers(limit)
                 .orElseThrow(() -> new GridUnavailable("the tracker was found, and doesn't say who is registered"));
+    }
+
+    /**
+     * The address by which programs join a space: through a tracker that answers, or else through a member.
+     *
+     * @throws GridUnavailable if neither does any more
+     */
+    public String uri(String space) {
+        return discovery.trackers().stream()
+                        .findFirst()
+                        .map(tracker -> "jini://" + tracker)
+                        .or(() -> discovery.informant().map(peer -> "peer://" + peer))
+                        .orElseThrow(() -> new GridUnavailable("the tracker is gone again"))
+                + "/" + space;
     }
 
     /** The spaces that are registered, in the order of their names. */

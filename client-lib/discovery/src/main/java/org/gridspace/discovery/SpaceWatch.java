@@ -69,6 +69,7 @@ final class SpaceWatch implements DiscoveryListener, RemoteEventListener, AutoCl
         exporter = JeriExport.forNudges(host, "notify");
         stub = (RemoteEventListener) exporter.export(this);
         search.addDiscoveryListener(this);
+        search.onMembers(this::nudge);
         Thread thread = new Thread(this::run, "gridspace-space-watch");
         thread.setDaemon(true);
         thread.start();

@@ -1,5 +1,9 @@
 package org.gridspace.discovery;
 
+import java.io.IOException;
+import java.util.List;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
 import org.gridspace.vocabulary.HostPort;
 
 /**
@@ -32,6 +36,15 @@ public record TrackerAddress(String host, int port) {
         }
         HostPort place = HostPort.parse(text, DEFAULT_PORT);
         return new TrackerAddress(place.host(), place.port());
+    }
+
+    /** The one at which this process's member has joined; none without keys. */
+    public static List<TrackerAddress> ofKeys() throws IOException {
+        Membership keys = Keys.ofProcess();
+        return keys == null
+                ? List.of()
+                : keys.folder().tracker().map(at -> new TrackerAddress(at.host(), at.port())).stream()
+                        .toList();
     }
 
     /** {@code host:port}, which {@link #parse} reads. */

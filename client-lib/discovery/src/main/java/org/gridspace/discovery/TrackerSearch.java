@@ -3,31 +3,33 @@ package org.gridspace.discovery;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLException;
 import net.jini.core.lookup.ServiceID;
 import net.jini.core.lookup.ServiceRegistrar;
 import net.jini.discovery.DiscoveryEvent;
 import net.jini.discovery.DiscoveryListener;
 import net.jini.discovery.DiscoveryManagement;
-import org.gridspace.keys.NotAdmitted;
+import org.gridspace.keys.Keys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +52,7 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
     private static final long RETRY_MILLIS = 2_000;
     private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(6);
     private static final long HEARD_NANOS = TimeUnit.MINUTES.toNanos(5);
-    private static final int LONGEST_READ_MILLIS = 24_000;
+
     private static final long FIRST_ASK_MILLIS = 500;
 
     /** Goes on for as long as it searches: trackers that announce themselves every two minutes, as River's do, are to be known within thirty seconds. */
@@ -61,12 +63,25 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
     /** A bound on what a flood of announcements can make of this. */
     private static final int MAX_CANDIDATES = 256;
 
+    private static final int MOST_LEARNED = 16;
+
+    /** After which a tracker that was told of, and is another grid's or known by another name, is looked at again. */
+    private static final long FOREIGN_MILLIS = 30_000;
+
+    /** For which no tracker must have answered before members are asked, unless all of them plainly aren't there. */
+    private static final long VAIN_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Map<TrackerAddress, Candidate> candidates = new LinkedHashMap<>();
     private final Map<ServiceID, UnicastDiscovery.Found> found = new LinkedHashMap<>();
     private final List<DiscoveryListener> listeners = new ArrayList<>();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(2, threads("gridspace-trackers"));
     private final ScheduledThreadPoolExecutor events =
             new ScheduledThreadPoolExecutor(1, threads("gridspace-tracker-events"));
+    private final TrackerCalls calls = new TrackerCalls();
+    private final Gossip gossip;
+    private final Set<String> ownGroups = new HashSet<>();
+    private volatile Runnable onMembers = () -> {};
+    private long aloneSinceNanos = System.nanoTime();
     private GridNetwork network;
 
     /** The groups whose trackers are searched by multicast; null: all. */
@@ -75,54 +90,6 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
     private @Nullable MulticastSearch multicast;
     private boolean asked;
     private boolean closed;
-
-    /** What was last seen of a tracker, or of all together: the more, the longer one waits for it. */
-    private enum Sign {
-        /** It has said that it doesn't let this process in, or isn't believed. */
-        DENIED,
-        /** Every address refuses connections. */
-        REFUSED,
-        /** Nothing was heard. */
-        SILENT,
-        /** Nobody has been asked so far. */
-        NONE_YET,
-        /** It listens, or has announced itself. */
-        THERE;
-
-        Duration patience(WaitLimit limit) {
-            return switch (this) {
-                case DENIED -> Duration.ZERO;
-                case REFUSED -> limit.absent();
-                case SILENT -> limit.silent();
-                case NONE_YET, THERE -> limit.longest();
-            };
-        }
-    }
-
-    /** One address that a tracker is expected at. Guarded by the search. */
-    private static final class Candidate {
-        final TrackerAddress address;
-        boolean given;
-        long heardNanos;
-        long silentSinceNanos;
-        boolean silent;
-        boolean warned;
-        UnicastDiscovery.@Nullable Found answer;
-        Sign sign = Sign.NONE_YET;
-        /** What was last wrong with its keys or ours. */
-        volatile @Nullable IOException refusal;
-
-        /** Of the protocol; the other one is tried when this isn't understood. */
-        int version = UnicastDiscovery.VERSION_2;
-
-        /** Grows while the tracker is silent and no other one answers: it may only be slow. */
-        int readMillis = UnicastDiscovery.READ_MILLIS;
-
-        Candidate(TrackerAddress address, boolean given) {
-            this.address = address;
-            this.given = given;
-        }
-    }
 
     /** Begins to search for the trackers that are named, or else by multicast. */
     TrackerSearch(GridNetwork network) {
@@ -138,10 +105,116 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
             candidates.put(address, new Candidate(address, true));
         }
         this.network = network;
+        this.gossip = network.gossip();
+        ownGroups.addAll(network.groups());
         for (Candidate candidate : List.copyOf(candidates.values())) {
             schedule(candidate, 0);
         }
         setGroups(groups);
+        gossip.attach(this, network);
+    }
+
+    /** What its process tells other members, and hears of them. */
+    Gossip gossip() {
+        return gossip;
+    }
+
+    /** Who is there: by the trackers, of which the first has that long to answer, or else by other members. */
+    TrackerCalls.Look look(long firstNanos) {
+        TrackerCalls.Look look = gossip.complete(calls.look(getRegistrars(), firstNanos), learned());
+        learnFrom(look.members());
+        return look;
+    }
+
+    /** The result of a remote call; empty if it failed or took too long. */
+    <T> Optional<T> call(Callable<T> task) {
+        return calls.call(task);
+    }
+
+    /** Those that answer now. */
+    synchronized List<TrackerAddress> answering() {
+        return candidates.values().stream()
+                .filter(candidate -> candidate.answer != null)
+                .map(candidate -> candidate.address)
+                .toList();
+    }
+
+    private synchronized List<TrackerAddress> learned() {
+        return candidates.values().stream()
+                .filter(candidate -> candidate.isLearned() && candidate.answer != null)
+                .map(candidate -> candidate.address)
+                .toList();
+    }
+
+    /** Looks for the trackers of which members tell, too. */
+    synchronized void learnFrom(List<FoundMember> members) {
+        if (gossip != Gossip.NONE) {
+            Set<UUID> known = found.keySet().stream()
+                    .map(id -> new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
+                    .collect(Collectors.toSet());
+            learn(Hearsay.listed(members, known), true);
+            learn(Hearsay.named(members), false);
+        }
+    }
+
+    /** @param isVouchedFor whether they are known to be of this grid */
+    synchronized void learn(Collection<TrackerAddress> trackers, boolean isVouchedFor) {
+        for (TrackerAddress address : trackers) {
+            Candidate known = candidates.get(address);
+            if (known == null
+                    && candidates.values().stream().filter(Candidate::isLearned).count() < MOST_LEARNED) {
+                known = new Candidate(address, false);
+                known.isTold = true;
+
+                candidates.put(address, known);
+                schedule(known, 0);
+            }
+            if (known != null && known.isTold) {
+                known.isVouchedFor |= isVouchedFor;
+                known.heardNanos = System.nanoTime();
+            }
+        }
+    }
+
+    /** Whether a tracker that was told of is a further one of this grid: in one of its groups, and without spaces that are all unknown here. */
+    private boolean belongs(Candidate candidate, UnicastDiscovery.Found answer) {
+        synchronized (this) {
+            if (found.containsKey(answer.registrar().getServiceID())
+                    || Arrays.stream(answer.groups()).noneMatch(ownGroups::contains)) {
+                return false;
+            } else if (candidate.isVouchedFor || Keys.ofProcess() != null) {
+                return true;
+            }
+        }
+        Set<UUID> here = Hearsay.spaces(gossip.members().toList());
+        return call(() -> Hearsay.spaces(Registrations.of(answer.registrar())))
+                .filter(there -> there.isEmpty() || !Collections.disjoint(here, there))
+                .isPresent();
+    }
+
+    /**
+     * Whether it's time to ask members.
+     *
+     * @param areNamed whether some were named, who then needn't wait for multicast
+     */
+    synchronized boolean isInVain(boolean areNamed) {
+        Sign sign = sign();
+        return sign == Sign.REFUSED
+                || areNamed && network.trackers().isEmpty()
+                || sign != Sign.DENIED && System.nanoTime() - aloneSinceNanos > VAIN_NANOS;
+    }
+
+    /** Runs that, which mustn't wait, when members have told something new. */
+    void onMembers(Runnable listener) {
+        onMembers = listener;
+    }
+
+    /** They have. */
+    void heardOfMembers() {
+        synchronized (this) {
+            notifyAll();
+        }
+        onMembers.run();
     }
 
     /** The trackers that were named. */
@@ -155,7 +228,7 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
      * @throws AddressRefused if one of them may not be used; nothing has changed then
      */
     synchronized void setGiven(List<TrackerAddress> trackers) {
-        network = new GridNetwork(trackers, network.groups(), network.host(), network.insecureNetwork());
+        network = new GridNetwork(trackers, network.groups(), network.host(), network.insecureNetwork(), gossip);
         candidates.values().forEach(candidate -> candidate.given = false);
         for (TrackerAddress address : trackers) {
             Candidate known = candidates.get(address);
@@ -199,7 +272,7 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
 
     private boolean isWanted(Candidate candidate) {
         assert Thread.holdsLock(this);
-        if (candidate.given) {
+        if (candidate.given || candidate.isTold) {
             return true;
         }
         Set<String> wanted = groups;
@@ -277,59 +350,44 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
 
     /** Asks one tracker and plans the next time; at most one such task exists for each candidate. */
     private void check(Candidate candidate) {
-        int readMillis;
-        int version;
-        UnicastDiscovery.Found before;
+        TrackerQuestion question;
+        GridNetwork own;
+        boolean isOnTrial;
         synchronized (this) {
             if (candidates.get(candidate.address) != candidate) {
+                candidate.hangUp();
                 return;
             }
-            version = candidate.version;
-            before = candidate.answer;
-            readMillis = found.isEmpty() ? candidate.readMillis : UnicastDiscovery.READ_MILLIS;
+            own = network;
+            isOnTrial = candidate.isLearned() && candidate.answer == null;
+            question = new TrackerQuestion(candidate, found.isEmpty());
         }
-        UnicastDiscovery.Found answer = null;
-        String problem = "";
-        Sign sign = Sign.THERE;
-        try (Socket socket = UnicastDiscovery.connect(candidate.address)) {
-            if (candidate.refusal == null) {
-                note(candidate, Sign.THERE);
-            }
-            answer = UnicastDiscovery.ask(socket, version, readMillis).found(before);
-            readMillis = UnicastDiscovery.READ_MILLIS;
-            candidate.refusal = null;
-        } catch (NotAdmitted | SSLException e) {
-            candidate.refusal = e;
-            sign = e instanceof NotAdmitted && candidate.given ? Sign.DENIED : Sign.REFUSED;
-            problem = String.valueOf(e.getMessage());
-        } catch (UnicastDiscovery.NotConnected e) {
-            candidate.refusal = null;
-            sign = e.refused ? Sign.REFUSED : Sign.SILENT;
-            problem = String.valueOf(e.getMessage());
-        } catch (SocketTimeoutException e) {
-            readMillis = Math.min(2 * readMillis, LONGEST_READ_MILLIS);
-            problem = String.valueOf(e.getMessage());
-        } catch (IOException | RuntimeException e) {
-            version = UnicastDiscovery.VERSION_1 + UnicastDiscovery.VERSION_2 - version;
-            problem = String.valueOf(e.getMessage());
+        if (!isOnTrial || Hearsay.mayCall(candidate.address.host(), own)) {
+            question.ask(() -> note(candidate, Sign.THERE));
         }
+        UnicastDiscovery.Found answer = question.answer();
+        boolean isForeign = isOnTrial && answer != null && !belongs(candidate, answer);
         synchronized (this) {
-            if (closed || candidates.get(candidate.address) != candidate) {
-                return;
+            if (closed || candidates.get(candidate.address) != candidate) { candidate.hangUp(); return; }
+            question.tell();
+            if (isForeign) {
+                candidate.answer = null;
+            } else if (answer != null && candidate.given) {
+                ownGroups.addAll(List.of(answer.groups()));
             }
-            candidate.answer = answer;
-            note(candidate, sign);
-            candidate.readMillis = readMillis;
-            candidate.version = version;
-            report(candidate, problem);
+            note(candidate, question.sign());
+            if (!candidate.isLearned()) {
+                report(candidate, question.problem());
+            }
             publish();
-            long now = System.nanoTime();
-            if (answer == null && !candidate.given && now - candidate.heardNanos > HEARD_NANOS) {
+            if (candidate.answer == null
+                    && !candidate.given
+                    && System.nanoTime() - candidate.heardNanos > HEARD_NANOS) {
                 candidates.remove(candidate.address);
                 return;
             }
         }
-        long pause = answer == null ? RETRY_MILLIS : CHECK_MILLIS;
+        long pause = isForeign ? FOREIGN_MILLIS : answer == null && !isOnTrial ? RETRY_MILLIS : CHECK_MILLIS;
         schedule(candidate, pause - ThreadLocalRandom.current().nextLong(pause / 8));
     }
 
@@ -388,6 +446,8 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
         lost.forEach(answer -> tell(all, answer, false));
         won.forEach(answer -> tell(all, answer, true));
         if (!won.isEmpty() || !lost.isEmpty()) {
+            aloneSinceNanos = System.nanoTime();
+            gossip.changed();
             notifyAll();
         }
     }
@@ -411,12 +471,12 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
         });
     }
 
-    /** Waits until a tracker answers. */
+    /** Waits until a tracker answers, or a member in its place. */
     synchronized boolean await(WaitLimit limit) throws InterruptedException {
         long start = System.nanoTime();
         Sign last = sign();
         long since = start;
-        while (found.isEmpty() && !closed) {
+        while (found.isEmpty() && !closed && !gossip.stands()) {
             Sign sign = sign();
             long now = System.nanoTime();
             if (sign != last) {
@@ -442,6 +502,7 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
     /** What is wrong between the keys of a tracker and ours. */
     synchronized Optional<IOException> refusal() {
         return candidates.values().stream()
+                .filter(candidate -> !candidate.isLearned())
                 .flatMap(candidate -> Stream.ofNullable(candidate.refusal))
                 .findFirst();
     }
@@ -452,6 +513,7 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
         Sign unasked = candidates.isEmpty() ? Sign.REFUSED : Sign.DENIED;
         Sign nobody = multicast == null ? unasked : asked ? Sign.SILENT : Sign.NONE_YET;
         return candidates.values().stream()
+                .filter(candidate -> !candidate.isLearned())
                 .map(candidate -> candidate.sign)
                 .reduce(nobody, (a, b) -> a.compareTo(b) >= 0 ? a : b);
     }
@@ -505,8 +567,11 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
             closed = true;
             search = multicast;
             listeners.clear();
+ candidates.values().forEach(Candidate::hangUp);
             notifyAll();
         }
+        gossip.detach(this);
+        calls.close();
         timer.shutdownNow();
         events.shutdown();
         if (search != null) {

@@ -6,6 +6,7 @@ import org.gridspace.discovery.AddressRefused;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,16 +59,24 @@ public record ConnectOptions(@Nullable Duration timeout, boolean insecureNetwork
         }
     }
 
+    /** With these trackers, or else those that answer by multicast. */
+    GridNetwork network(List<TrackerAddress> trackers) {
+        return new GridNetwork(trackers, GridNetwork.PUBLIC_GROUP, GridNetwork.LOOPBACK, insecureNetwork)
+                .withPeers(List.of());
+    }
+
     WaitLimit limit() {
         return timeout == null ? WaitLimit.standard() : WaitLimit.of(timeout);
     }
 
-    /** The network around a tracker: what this program exports itself stays on the loopback interface. */
-    GridNetwork network(TrackerAddress tracker) {
+    /** The network around a tracker or a member: what this program exports itself stays on the loopback interface. */
+    GridNetwork network(GridAddress address) {
         try {
-            return new GridNetwork(List.of(tracker), GridNetwork.PUBLIC_GROUP, GridNetwork.LOOPBACK, insecureNetwork);
+            return address.isPeer()
+                    ? GridNetwork.around(new HostPort(address.host(), address.port()), insecureNetwork)
+                    : network(List.of(new TrackerAddress(address.host(), address.port())));
         } catch (AddressRefused e) {
-            throw new AddressRefused(tracker.host()
+            throw new AddressRefused(address.host()
                     + " is another machine, and nothing is encrypted on the way there. If you trust the"
                     + " network, start the program with -D"
                     + INSECURE_NETWORK

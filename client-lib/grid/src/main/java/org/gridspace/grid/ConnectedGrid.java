@@ -21,7 +21,6 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.code.ProgramPacker;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GridSearch;
-import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
@@ -125,8 +124,7 @@ final class ConnectedGrid implements HostedGrid {
         } catch (UnknownHostException e) {
             throw new GridUnavailable("no such host: " + address.host(), e);
         }
-        var tracker = new TrackerAddress(address.host(), address.port());
-        return connect(options.network(tracker), address.space(), options.limit());
+        return connect(options.network(address), address.space(), options.limit());
     }
 
     static HostedGrid connect(GridNetwork network, @Nullable String name, WaitLimit limit) {

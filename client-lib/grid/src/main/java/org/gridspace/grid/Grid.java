@@ -30,9 +30,20 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Grid extends AutoCloseable {
     /**
-     * Joins the grid of a space that is found through a tracker.
+     * Joins the grid that is at hand: the one that {@code gridspace run} or the property {@code gridspace.uri} names; else that of this machine's node, in the
+     * node's own space; else that of this machine's keys; else the one that answers by multicast.
      *
-     * @param uri {@code jini://HOST[:PORT][/SPACE]}; the port is 4160 unless given; without a name, the only space found
+     * @throws GridUnavailable if there is none, or several spaces to choose from
+     */
+    static Grid connect() {
+        return NearestGrid.connect(ConnectOptions.standard());
+    }
+
+    /**
+     * Joins the grid of a space that is found through a tracker; while none answers, through the members that this user's processes have met.
+     *
+     * @param uri {@code jini://HOST[:PORT][/SPACE]}; the port is 4160 unless given; without a name, the only space found. {@code peer://HOST[:PORT][/SPACE]} names
+     *     any member instead, at 4170 unless given
      * @throws GridUnavailable if there is no such host, tracker or space, or several spaces to choose from. What isn't there is given up after 5 seconds,
      *     what is slow after a minute ({@link WaitLimit})
      * @throws IllegalArgumentException if the address isn't one of this form; or is another machine's, and nobody has said that the network is trusted: see {@link

@@ -9,21 +9,19 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Set;
 import java.util.UUID;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFile;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.KeyFolder;
 import org.gridspace.keys.Keys;
@@ -62,9 +60,7 @@ public final class OwnerSecret {
 
     /** Where it is without keys: {@code local} in the folder {@code -Dgridspace.home}, by default {@code ~/.gridspace}. */
     public static Path localFile() {
-        String home = System.getProperty("gridspace.home");
-        Path folder = home != null ? Path.of(home) : UserFolder.home().resolve(".gridspace");
-        return folder.resolve("local");
+        return UserFolder.own().resolve("local");
     }
 
     /**
@@ -86,11 +82,8 @@ public final class OwnerSecret {
     }
 
     private static byte[] read(Path file) throws IOException {
-        if (isPosix(file)) {
-            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file, LinkOption.NOFOLLOW_LINKS);
-            if (!PosixFilePermissions.fromString("rw-------").containsAll(permissions)) {
-                throw new FileSystemException(file.toString(), null, "others than its owner may read this secret");
-            }
+        if (!Os.isWithin(file, OwnFile.mode(file), LinkOption.NOFOLLOW_LINKS)) {
+            throw new FileSystemException(file.toString(), null, "others than its owner may read this secret");
         }
         byte[] secret = Files.readAllBytes(file);
         if (secret.length != BYTES) {
@@ -102,14 +95,14 @@ public final class OwnerSecret {
     /** Makes the file complete or not at all: whoever comes second uses the first one's. */
     private static void create(Path file) throws IOException {
         Path folder = file.toAbsolutePath().resolveSibling(".").normalize();
-        boolean posix = folder.getFileSystem().supportedFileAttributeViews().contains("posix");
+
         if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder, attributes(posix, "rwx------"));
+            Files.createDirectories(folder, Os.mode(folder, "rwx------"));
         }
         byte[] secret = new byte[BYTES];
         new SecureRandom().nextBytes(secret);
         Path fresh = folder.resolve(".local-" + UUID.randomUUID());
-        Files.createFile(fresh, attributes(posix, "rw-------"));
+        Files.createFile(fresh, Os.mode(folder, "rw-------"));
         try {
             Files.write(fresh, secret);
             Files.createLink(file, fresh);
@@ -118,18 +111,6 @@ public final class OwnerSecret {
         } finally {
             Files.deleteIfExists(fresh);
         }
-    }
-
-    private static FileAttribute<?>[] attributes(boolean posix, String permissions) {
-        return posix
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-                }
-                : new FileAttribute<?>[0];
-    }
-
-    private static boolean isPosix(Path file) {
-        return file.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     /** A public name for the holder of this secret, which says nothing about it: 32 hexadecimal digits. */

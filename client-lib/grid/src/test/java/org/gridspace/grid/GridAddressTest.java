@@ -11,13 +11,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GridAddressTest {
     @Test
     void parse_fullAddress_givesItsParts() {
-        assertThat(GridAddress.parse("jini://host:4161/render")).isEqualTo(new GridAddress("host", 4161, "render"));
+        assertThat(GridAddress.parse("jini://host:4161/render"))
+                .isEqualTo(new GridAddress("host", 4161, "render", false));
     }
 
     @Test
     void parse_withoutPortOrSpace_usesTheStandardPortAndAnySpace() {
-        assertThat(GridAddress.parse("jini://host")).isEqualTo(new GridAddress("host", 4160, null));
-        assertThat(GridAddress.parse("jini://host/")).isEqualTo(new GridAddress("host", 4160, null));
+        assertThat(GridAddress.parse("jini://host")).isEqualTo(new GridAddress("host", 4160, null, false));
+        assertThat(GridAddress.parse("jini://host/")).isEqualTo(new GridAddress("host", 4160, null, false));
     }
 
     @ParameterizedTest
@@ -29,7 +30,7 @@ class GridAddressTest {
     })
     void parse_hostThatUriDoesNotKnow_isReadAndWrittenBack(String text, String host, String space) {
         GridAddress address = GridAddress.parse(text);
-        assertThat(address).isEqualTo(new GridAddress(host, 4160, space));
+        assertThat(address).isEqualTo(new GridAddress(host, 4160, space, false));
         assertThat(GridAddress.parse(address.toString())).isEqualTo(address);
     }
 

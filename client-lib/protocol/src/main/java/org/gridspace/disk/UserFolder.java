@@ -17,6 +17,27 @@ public final class UserFolder {
                 System.getProperty("user.home"), System.getenv("HOME"), Path.of(System.getProperty("java.io.tmpdir")));
     }
 
+    /** Where Gridspace keeps what is this user's: as {@code -Dgridspace.home} or {@code GRIDSPACE_DIR} says, else {@code ~/.gridspace}. */
+    public static Path own() {
+        String named = named();
+        return (named != null ? Path.of(named) : home().resolve(".gridspace")).toAbsolutePath();
+    }
+
+    /** Whether somebody has said where that is; the machine's node doesn't count then. */
+    public static boolean isOwnNamed() {
+        return named() != null;
+    }
+
+    private static @Nullable String named() {
+        String named = System.getProperty("gridspace.home", System.getenv("GRIDSPACE_DIR"));
+        return named == null || named.isEmpty() ? null : named;
+    }
+
+    /** The same of the node that the package has installed for the whole machine. */
+    public static Path ofMachine() {
+        return Path.of("/var/lib/gridspace");
+    }
+
     /** Where this library keeps what can be made again. */
     public static Path cache() {
         String chosen = System.getenv("XDG_CACHE_HOME");

@@ -1,9 +1,13 @@
 package org.gridspace.keys;
+import java.util.Objects;
+import java.util.HashSet;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
@@ -25,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public class DoorSocket extends ServerSocket {
     private static final Logger LOG = System.getLogger(DoorSocket.class.getName());
     private static final int MOST_WAITING = 256;
+ private static final int MOST_STAYING = 1_024;
     private static final int LAST_WORDS_MILLIS = 1_000;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -32,7 +37,10 @@ public class DoorSocket extends ServerSocket {
     private final @Nullable KeyDesk desk;
     /** Those whose handshake goes on, the oldest first; guarded by itself. */
     private final Set<Socket> waiting = new LinkedHashSet<>();
-    /** Nothing stands for the end. */
+    /** Standing lines; guarded by {@link #waiting}. */
+ private final Set<Socket> staying = new HashSet<>();
+
+ /** Nothing stands for the end. */
     private final BlockingQueue<Optional<Socket>> admitted = new LinkedBlockingQueue<>();
 
     private boolean isOpened; // guarded by waiting
@@ -45,6 +53,18 @@ public class DoorSocket extends ServerSocket {
     public DoorSocket(@Nullable Membership keys, @Nullable KeyDesk desk) throws IOException {
         this.keys = keys;
         this.desk = desk;
+    }
+
+    /** One with this process's keys that listens there; port 0 is any. */
+    public static DoorSocket at(String host, int port) throws IOException {
+        var door = new DoorSocket(Keys.ofProcess(), null);
+        try {
+            door.bind(new InetSocketAddress(host, port));
+            return door;
+        } catch (IOException e) {
+            door.close();
+            throw e;
+        }
     }
 
     @Override
@@ -100,23 +120,52 @@ public class DoorSocket extends ServerSocket {
     }
 
     private void receive(Membership own, MemberSocket socket) {
-        boolean enters = false;
+        Knock.Purpose purpose = null;
         try {
-            enters = greet(own, socket);
+            purpose = greet(own, socket);
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "a handshake with " + socket.getRemoteSocketAddress() + " has failed", e);
         } finally {
             synchronized (waiting) {
-                if (waiting.remove(socket) && enters && !isClosed()) {
+                boolean isIn = waiting.remove(socket) && !isClosed();
+                if (isIn && purpose == Knock.Purpose.ENTER) {
                     admitted.add(Optional.of(socket));
+                } else if (isIn && purpose == Knock.Purpose.STAY && staying.size() < MOST_STAYING) {
+                    staying.add(socket);
                 } else {
                     drop(socket);
                 }
             }
         }
+        if (purpose == Knock.Purpose.STAY) {
+            stay(own, socket);
+        }
     }
 
-    private boolean greet(Membership own, MemberSocket socket) throws IOException {
+    /** Answers each further knock, until the member is silent, revoked or gone. */
+    private void stay(Membership own, MemberSocket socket) {
+        try (socket) {
+            socket.setSoTimeout(StandingLine.SILENT_MILLIS);
+            while (true) {
+                Knock knock = Knock.read(socket.frame(Knock.MOST_BYTES));
+                if (desk != null) {
+                    desk.tend();
+                    desk.saw(Objects.requireNonNull(Member.behind(socket.getInetAddress())));
+                }
+                own.refresh();
+                socket.getOutputStream().write(own.welcome(knock, Verdict.Kind.WELCOME, "").frame());
+            }
+        } catch (IOException e) {
+            LOG.log(Level.TRACE, "a standing line has ended", e);
+        } finally {
+            synchronized (waiting) {
+                staying.remove(socket);
+            }
+        }
+    }
+
+    /** Why it has come; null if it's refused. */
+    private Knock.@Nullable Purpose greet(Membership own, MemberSocket socket) throws IOException {
         socket.setSoTimeout(MemberSocket.HANDSHAKE_MILLIS);
         int first = socket.getInputStream().read();
         if (first != Keyless.TLS_FIRST_BYTE) {
@@ -124,7 +173,7 @@ public class DoorSocket extends ServerSocket {
             socket.shutdownOutput();
             socket.setSoTimeout(LAST_WORDS_MILLIS); // to close with bytes unread would take the answer back
             socket.getInputStream().readNBytes(Knock.MOST_BYTES);
-            return false;
+            return null;
         }
         if (desk != null) {
             desk.tend();
@@ -139,13 +188,13 @@ public class DoorSocket extends ServerSocket {
         }
         socket.getOutputStream().write(verdict.frame());
         socket.setSoTimeout(0);
-        return knock.purpose() == Knock.Purpose.ENTER && verdict.kind() == Verdict.Kind.WELCOME;
+        return verdict.kind() == Verdict.Kind.WELCOME ? knock.purpose() : null;
     }
 
     /** What there is to tell a client that isn't refused. */
     private String serve(Membership own, MemberSocket socket, SSLSession session, Knock knock) throws IOException {
         KeyDesk authority = desk;
-        if (knock.purpose() == Knock.Purpose.ENTER) {
+        if (knock.purpose() == Knock.Purpose.ENTER || knock.purpose() == Knock.Purpose.STAY) {
             Member member = own.admit(session);
             socket.admitted(member, own);
             if (authority != null) {
@@ -162,7 +211,8 @@ public class DoorSocket extends ServerSocket {
         return authority.renew(own.unrevoked(old), old.getPublicKey());
     }
 
-    private static void drop(Socket socket) {
+    /** Closes a socket, for whoever can do nothing about one that doesn't close. */
+    public static void drop(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {
@@ -175,6 +225,7 @@ public class DoorSocket extends ServerSocket {
         super.close();
         synchronized (waiting) {
             waiting.forEach(DoorSocket::drop);
+ staying.forEach(DoorSocket::drop);
             admitted.forEach(each -> each.ifPresent(DoorSocket::drop));
             admitted.add(Optional.empty());
         }

@@ -7,14 +7,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
-import java.util.UUID;
+import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFile;
 import org.gridspace.vocabulary.HostPort;
 
 /**
@@ -79,16 +76,9 @@ public record KeyFolder(Path path) {
 
     /** The same with bytes. */
     public void write(String name, byte[] bytes) throws IOException {
-        Path file = path.resolve(name);
-        Files.createDirectories(file.resolveSibling(""), only("rwx------"));
+        Files.createDirectories(path, Os.mode(path, "rwx------"));
         requirePrivate();
-        Path fresh = file.resolveSibling("." + UUID.randomUUID());
-        try {
-            Files.write(Files.createFile(fresh, only("rw-------")), bytes, StandardOpenOption.SYNC);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(fresh);
-        }
+        OwnFile.replace(path.resolve(name), bytes);
     }
 
     /** Changes whenever the file is replaced. */
@@ -111,24 +101,11 @@ public record KeyFolder(Path path) {
         write(TRACKER, place + "\n");
     }
 
-    /** Refuses a folder that others may enter. */
+    /** Refuses a folder that others may enter, unless it's meant for its group. */
     void requirePrivate() throws IOException {
-        if (isPosix()
-                && !PosixFilePermissions.fromString("rwx------").containsAll(Files.getPosixFilePermissions(path))) {
+        if (!Os.isWithin(path, OwnFile.isShared(path) ? "rwxrwx---" : "rwx------")) {
             throw new FileSystemException(
                     path.toString(), null, "others than its owner may read the keys in it: chmod 700 " + path);
         }
-    }
-
-    private FileAttribute<?>[] only(String permissions) {
-        return isPosix()
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-                }
-                : new FileAttribute<?>[0];
-    }
-
-    private boolean isPosix() {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

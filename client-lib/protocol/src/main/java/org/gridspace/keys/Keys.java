@@ -1,6 +1,7 @@
 package org.gridspace.keys;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -19,13 +20,14 @@ public final class Keys {
     public static final String VARIABLE = "GRIDSPACE_KEYS";
 
     private static final String NONE = "none";
+    private static final String FOLDER = "keys";
 
     private static boolean isSettled; // guarded by the class, as the next
     private static @Nullable Membership own;
 
     private Keys() {}
 
-    /** Where the keys are, or would be: as the property or the variable says, else {@code ~/.gridspace/keys}. Empty if none are to be used. */
+    /** Where the keys are, or would be: as the property or the variable says, else {@code ~/.gridspace/keys}; if there are none, those of the machine's node for who may read them. Empty if none are to be used. */
     public static Optional<KeyFolder> folder() {
         String named = System.getProperty(PROPERTY, System.getenv(VARIABLE));
         if (named != null && !named.isEmpty()) {
@@ -33,9 +35,17 @@ public final class Keys {
                     ? Optional.empty()
                     : Optional.of(new KeyFolder(Path.of(named).toAbsolutePath()));
         }
-        String home = System.getProperty("gridspace.home");
-        Path base = home != null ? Path.of(home) : UserFolder.home().resolve(".gridspace");
-        return Optional.of(new KeyFolder(base.resolve("keys").toAbsolutePath()));
+        var own = new KeyFolder(UserFolder.own().resolve(FOLDER));
+        var shared = new KeyFolder(UserFolder.ofMachine().resolve(FOLDER));
+        return Optional.of(!own.hasKeys() && !UserFolder.isOwnNamed() && isUsable(shared) ? shared : own);
+    }
+
+    private static boolean isUsable(KeyFolder shared) {
+        try {
+            return Files.isReadable(shared.path().resolve(KeyFolder.CERTIFICATE));
+        } catch (SecurityException e) {
+            return false;
+        }
     }
 
     /**
@@ -65,6 +75,12 @@ public final class Keys {
         } catch (IOException e) {
             throw new PolicyDenied("this machine's keys can't be used: " + e.getMessage(), e);
         }
+    }
+
+    /** Looks into the folder again when next asked: for a process that has closed all its connections. */
+    public static synchronized void forget() {
+        own = null;
+        isSettled = false;
     }
 
     /**

@@ -24,7 +24,9 @@ public record Knock(Purpose purpose, long revoked, String text) {
         /** To become a member. */
         JOIN,
         /** For a new certificate. */
-        RENEW
+        RENEW,
+        /** To ask again and again whether the other side is there: a {@link StandingLine}. */
+        STAY
     }
 
     /**

@@ -1,16 +1,13 @@
 package org.gridspace.console.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
+import org.gridspace.disk.SavedText;
 import org.gridspace.keys.Keys;
 import org.gridspace.server.access.AccessRules;
 import org.gridspace.wire.WireLimits;
@@ -68,20 +65,10 @@ public final class AccessCommand extends GridCommand {
         try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file)) {
             bytes = in.readNBytes(4 * WireLimits.ACCESS_CHARS);
         }
-        String text = new String(bytes, charset(bytes)).replace("\ufeff", "");
+        String text = SavedText.of(bytes);
         AccessRules rules = Misuse.checking(file.toString(), AccessRules::parse).apply(text);
         rules.doubts(space).forEach(doubt -> err().println("gridspace access: " + doubt));
         err().flush();
         return rules.text();
-    }
-
-    /** Its first character is a byte order mark, or plain ASCII. */
-    private static Charset charset(byte[] bytes) {
-        if (bytes.length < 2) {
-            return UTF_8;
-        } else if (bytes[0] == (byte) 0xff || bytes[1] == 0) {
-            return StandardCharsets.UTF_16LE;
-        }
-        return bytes[0] == (byte) 0xfe || bytes[0] == 0 ? StandardCharsets.UTF_16BE : UTF_8;
     }
 }

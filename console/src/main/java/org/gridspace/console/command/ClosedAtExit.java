@@ -5,6 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
+import org.gridspace.console.outcome.ExitCode;
 
 /**
  * Something that is closed when the process is told to end, if not before: SIGTERM and SIGINT run the JVM's shutdown hooks,
@@ -20,17 +21,27 @@ final class ClosedAtExit<T extends AutoCloseable> implements AutoCloseable {
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(4);
 
     private final T resource;
+    private final boolean isNoFailure;
     private final Thread hook = new Thread(this::atExit, "gridspace-shutdown");
     private boolean closed; // guarded by this
     private volatile boolean exiting;
 
-    private ClosedAtExit(T resource) {
+    private ClosedAtExit(T resource, boolean isNoFailure) {
         this.resource = resource;
+        this.isNoFailure = isNoFailure;
     }
 
     /** From now on {@code resource} is closed at the end of the process. */
     static <T extends AutoCloseable> ClosedAtExit<T> of(T resource) {
-        var closing = new ClosedAtExit<T>(resource);
+        return hooked(new ClosedAtExit<>(resource, false));
+    }
+
+    /** The same, and a process that is told to end does so with 0: for a service manager that's no failure. */
+    static <T extends AutoCloseable> ClosedAtExit<T> inGoodOrder(T resource) {
+        return hooked(new ClosedAtExit<>(resource, true));
+    }
+
+    private static <T extends AutoCloseable> ClosedAtExit<T> hooked(ClosedAtExit<T> closing) {
         Runtime.getRuntime().addShutdownHook(closing.hook);
         return closing;
     }
@@ -79,6 +90,9 @@ final class ClosedAtExit<T extends AutoCloseable> implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+        if (isNoFailure) {
+            Runtime.getRuntime().halt(ExitCode.DONE.number());
         }
     }
 

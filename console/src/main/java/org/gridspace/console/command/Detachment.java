@@ -1,6 +1,5 @@
 package org.gridspace.console.command;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.console.outcome.CommandFailed;
 import org.gridspace.console.outcome.ExitCode;
+import org.gridspace.disk.Os;
 
 /** Starts the command of this process again as one that outlives it, and its terminal. */
 final class Detachment {
@@ -59,12 +59,13 @@ final class Detachment {
     /** In a session of its own it has no terminal to lose; where there's no such command, it doesn't hear of the loss. */
     private static Process start(List<String> command, Path output) throws IOException {
         IOException missing = new IOException("neither setsid nor nohup is there");
-        for (String how : List.of("setsid", "nohup")) {
-            var whole = new ArrayList<>(List.of(how));
+        for (List<String> how :
+                Os.isWindows() ? List.of(List.<String>of()) : List.of(List.of("setsid"), List.of("nohup"))) {
+            var whole = new ArrayList<>(how);
             whole.addAll(command);
             try {
                 return new ProcessBuilder(whole)
-                        .redirectInput(new File("/dev/null"))
+                        .redirectInput(ProcessBuilder.Redirect.DISCARD.file())
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile())
                         .start();

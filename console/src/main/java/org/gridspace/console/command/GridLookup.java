@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.console.outcome.CommandFailed;
-import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.discovery.GridNetwork;
@@ -13,6 +11,7 @@ import org.gridspace.discovery.GridSearch;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.viewer.GridSpaces;
+import org.jspecify.annotations.Nullable;
 
 /** A look at the grid by a one-shot command. What isn't found in time ends the command with 4. Confined to one thread. */
 final class GridLookup implements AutoCloseable {
@@ -63,19 +62,13 @@ final class GridLookup implements AutoCloseable {
                 .toList();
     }
 
-    /** The address by which programs join the space {@code name}, through a tracker that answers. */
-    String uri(String name) throws InterruptedException {
-        String tracker = members().stream()
-                .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.TRACKER))
-                .map(MemberInfo::address)
-                .findFirst()
-                .orElseThrow(() -> new CommandFailed(ExitCode.UNREACHABLE, "the tracker is gone again"));
-        return "jini://" + tracker + "/" + name;
+    /** The address by which programs join the space {@code name}. */
+    String uri(String name) {
+        return search.uri(name);
     }
 
-    /** The living space {@code name}. */
-    FoundSpace awaitSpace(String name) throws InterruptedException {
+    /** The living space {@code name}; with null, the only one. */
+    FoundSpace awaitSpace(@Nullable String name) throws InterruptedException {
         return search.space(name);
     }
 

@@ -33,7 +33,12 @@ class HostOptions {
 
     /** Tells a service's operator that nothing guards it. */
     final void warnIfInsecure(PrintWriter err) {
-        if (insecureNetwork) {
+        warnIf(insecureNetwork, err);
+    }
+
+    /** The same for one with other options. */
+    static void warnIf(boolean isInsecure, PrintWriter err) {
+        if (isInsecure) {
             err.println(
                     "gridspace: --insecure-network: nothing is encrypted, and whoever reaches a port may use it; `gridspace keys init` ends that");
             err.flush();

@@ -2,7 +2,12 @@ package org.gridspace.console.command;
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.NodeCard;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.keys.Keys;
 import org.gridspace.keys.Membership;
@@ -42,8 +47,8 @@ final class JobGrid implements AutoCloseable {
         try {
             lookup = network.lookup(err);
         } catch (GridUnavailable e) {
-            err.println(SAYING + e.getMessage() + ". The program has a grid of its own on this machine, with "
-                    + OWN_WORKERS + " workers");
+            err.println(SAYING + NodeCard.whyNot().orElse(e.getMessage())
+                    + ". The program has a grid of its own on this machine, with " + OWN_WORKERS + " workers");
             ClosedAtExit<EmbeddedGrid> own = ClosedAtExit.of(EmbeddedGrid.start(OWN_WORKERS));
             return new JobGrid("local", own.get().uri(), own);
         }
@@ -53,8 +58,10 @@ final class JobGrid implements AutoCloseable {
     private static JobGrid join(GridLookup found, LookupOptions network, @Nullable String space, PrintWriter err)
             throws Exception {
         try (GridLookup lookup = found) {
-            if (space != null) {
-                return joined(lookup, space, null, err);
+            String named =
+                    space != null ? space : network.node().map(NodeCard::space).orElse("");
+            if (space != null || !named.isEmpty()) {
+                return joined(lookup, named, null, err);
             } else if (!mayHaveOwnSpace(lookup.network())) {
                 return joined(lookup, onlySpace(lookup), null, err);
             }
@@ -79,9 +86,16 @@ final class JobGrid implements AutoCloseable {
     }
 
     private static String onlySpace(GridLookup lookup) throws InterruptedException {
-        List<String> names =
-                lookup.spaces().stream().map(found -> found.address().name()).toList();
-        if (names.size() != 1) {
+        Map<Boolean, List<String>> byNode = lookup.members().stream()
+                .map(FoundMember::info)
+                .filter(info -> info.kind().equals(MemberInfo.SPACE))
+                .collect(Collectors.partitioningBy(
+                        info -> info.attributes().containsKey(NodeCard.ATTRIBUTE),
+                        Collectors.mapping(MemberInfo::name, Collectors.toList())));
+        List<String> names = byNode.getOrDefault(false, List.of());
+        if (names.isEmpty() && !byNode.getOrDefault(true, List.of()).isEmpty()) {
+            return lookup.awaitSpace(null).address().name();
+        } else if (names.size() != 1) {
             throw Misuse.of("in a grid with keys a program uses a host's space: "
                     + (names.isEmpty()
                             ? "there is none yet"

@@ -6,16 +6,20 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import javax.net.ssl.SSLException;
+import org.gridspace.console.node.NodeFiles;
 import org.gridspace.console.outcome.CommandFailed;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.Joining;
 import org.gridspace.keys.KeyFolder;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.Membership;
 import org.gridspace.keys.Token;
 import org.gridspace.vocabulary.HostPort;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code gridspace join HOST TOKEN}: makes this machine a member. */
@@ -38,11 +42,22 @@ public final class JoinCommand extends GridCommand {
     @Parameters(index = "1", paramLabel = "TOKEN", description = "What `gridspace keys issue` has made.")
     private String token;
 
+    @Option(
+            names = "--further",
+            paramLabel = "NAME",
+            description =
+                    "Join one more grid, in which this machine's node takes part as well; its files are in grids/NAME.")
+    private @Nullable String further;
+
     @Override
     public Integer call() throws Exception {
         TrackerAddress tracker = Misuse.checking("HOST", TrackerAddress::parse).apply(host);
         Token parsed = Misuse.told(() -> Token.parse(token));
-        KeyFolder folder = OwnKeys.empty();
+        KeyFolder folder = further == null
+                ? OwnKeys.empty()
+                : OwnKeys.empty(new NodeFiles(UserFolder.own())
+                        .grid(OwnKeys.name(further))
+                        .keys());
         Membership joined;
         try {
             joined = Joining.join(new HostPort(tracker.host(), tracker.port()), parsed, folder, Clock.systemUTC());
@@ -62,6 +77,7 @@ public final class JoinCommand extends GridCommand {
         Member member = joined.member();
         LocalDate end = LocalDate.ofInstant(joined.certificate().getNotAfter().toInstant(), ZoneOffset.UTC);
         out().println("joined " + member.grid() + " as " + member + "; renewed by itself, at the latest on " + end);
+        OwnKeys.tellNode(out());
         return ExitCode.DONE.number();
     }
 }

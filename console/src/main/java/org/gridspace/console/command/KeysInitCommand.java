@@ -37,7 +37,11 @@ public final class KeysInitCommand extends GridCommand {
         Authority.found(folder, first, Clock.systemUTC());
         out().println("began " + first.grid() + " as " + first + "; keep a copy of " + folder.path()
                 + " in a safe place");
-        out().println("next: gridspace tracker --host ADDRESS, then gridspace keys issue NAME --role ROLE");
+        OwnKeys.tellNode(out());
+        out().println(
+                        OwnKeys.hasNode()
+                                ? "next: gridspace keys issue NAME --role node"
+                                : "next: gridspace tracker --host ADDRESS, then gridspace keys issue NAME --role ROLE");
         return ExitCode.DONE.number();
     }
 }

@@ -1,6 +1,7 @@
 package org.gridspace.console.command;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -8,11 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gridspace.console.outcome.CommandFailed;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.keys.KeyFolder;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.Role;
@@ -45,7 +48,7 @@ public final class KeysIssueCommand extends GridCommand {
             split = ",",
             defaultValue = "user",
             description =
-                    "user runs programs, worker runs tasks, host keeps spaces, admin may do everything; several with commas. "
+                    "user runs programs, worker runs tasks, host keeps spaces, admin may do everything, node is host,worker,user; several with commas. "
                             + "Default: ${DEFAULT-VALUE}.")
     private List<String> roles;
 
@@ -63,9 +66,24 @@ public final class KeysIssueCommand extends GridCommand {
             description = "How long the token is good, such as 48h. Default: an hour.")
     private @Nullable String valid;
 
+    @Option(
+            names = "--into",
+            paramLabel = "DIR",
+            description = "Make no token, but the member's keys themselves, in DIR: for containers.")
+    private @Nullable Path into;
+
+    @Option(
+            names = "--tracker",
+            paramLabel = "HOST:PORT",
+            description = "With --into, where that member finds the tracker. Default: where it has last run.")
+    private @Nullable String tracker;
+
     @Override
     public Integer call() throws Exception {
-        Set<Role> its = roles.stream().map(Misuse.checking("--role", Role::of)).collect(Collectors.toSet());
+        Set<Role> its = roles.stream()
+                .flatMap(word -> word.equalsIgnoreCase("node") ? Stream.of("host", "worker", "user") : Stream.of(word))
+                .map(Misuse.checking("--role", Role::of))
+                .collect(Collectors.toSet());
         Duration life = valid == null
                 ? Authority.TOKEN
                 : Misuse.checking("--valid", WaitLimit::parse).apply(valid);
@@ -73,14 +91,19 @@ public final class KeysIssueCommand extends GridCommand {
         Member issuer = authority.own().member();
         String whose = owner != null ? owner : its.contains(Role.USER) ? name : issuer.owner();
         Member member = Misuse.told(() -> new Member(issuer.grid(), OwnKeys.name(name), its, OwnKeys.name(whose)));
+        if (into != null) {
+            return equip(authority, member, new KeyFolder(into.toAbsolutePath()));
+        } else if (tracker != null) {
+            throw Misuse.of("--tracker is for --into");
+        }
         boolean isInvited = authority.members().stream()
                 .anyMatch(each -> each.member().name().equals(member.name()));
         String token = issue(authority, member, life).text();
         if (isInvited) {
             err().println("The earlier token for " + member.name() + " is over.");
         }
-        Optional<HostPort> tracker = authority.own().folder().tracker();
-        String line = "gridspace join " + tracker.map(KeysIssueCommand::shortly).orElse("HOST") + " " + token;
+        Optional<HostPort> known = authority.own().folder().tracker();
+        String line = "gridspace join " + known.map(KeysIssueCommand::shortly).orElse("HOST") + " " + token;
         Instant until = authority.own().now().plus(life).truncatedTo(ChronoUnit.SECONDS);
         if (output.json()) {
             Json.print(
@@ -99,13 +122,43 @@ public final class KeysIssueCommand extends GridCommand {
             return ExitCode.DONE.number();
         }
         err().println("For " + member + ", good once until " + until
-                + (tracker.isEmpty() ? "; HOST is where this machine's tracker will be." : "."));
+                + (known.isEmpty() ? "; HOST is where this machine's tracker will be." : "."));
         if (owner == null && member.owner().equals(issuer.owner())) {
             err().println(
                             "Its results are trusted like this machine's own; if it's somebody else's, issue it again with --owner NAME.");
         }
         err().flush();
         out().println(line);
+        return ExitCode.DONE.number();
+    }
+
+    private int equip(Authority authority, Member member, KeyFolder folder) throws IOException {
+        Optional<HostPort> place = tracker == null
+                ? authority.own().folder().tracker()
+                : Optional.of(Misuse.checking("--tracker", text -> HostPort.parse(text, TrackerAddress.DEFAULT_PORT))
+                        .apply(tracker));
+        try {
+            authority.equip(
+                    member,
+                    OwnKeys.empty(folder),
+                    place.orElseThrow(
+                            () -> Misuse.of("the tracker hasn't run yet: say with --tracker where it will be")));
+        } catch (NotAdmitted e) {
+            throw new CommandFailed(ExitCode.TAKEN, String.valueOf(e.getMessage()), e);
+        }
+        if (output.json()) {
+            Json.print(
+                    out(),
+                    Json.object(
+                            "name",
+                            member.name(),
+                            "owner",
+                            member.owner(),
+                            "keys",
+                            folder.path().toString()));
+        } else {
+            out().println("the keys of " + member + " are in " + folder.path());
+        }
         return ExitCode.DONE.number();
     }
 

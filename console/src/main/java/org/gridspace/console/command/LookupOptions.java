@@ -16,6 +16,11 @@ final class LookupOptions extends NetworkOptions {
             })
     private @Nullable String connectTimeout;
 
+    @Override
+    boolean isService() {
+        return false;
+    }
+
     /** Finds a tracker; none in time ends the command with 4. */
     GridLookup lookup(PrintWriter err) throws InterruptedException {
         return GridLookup.open(network(), limit(), err);

@@ -1,10 +1,19 @@
 package org.gridspace.console.command;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.gridspace.console.node.Control;
+import org.gridspace.console.node.NodeFiles;
 import org.gridspace.console.outcome.CommandFailed;
 import org.gridspace.console.outcome.ExitCode;
+import org.gridspace.discovery.NodeCard;
+import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.KeyFolder;
 import org.gridspace.keys.Keys;
 import org.gridspace.keys.Member;
@@ -17,7 +26,11 @@ final class OwnKeys {
 
     /** The folder, which has to have no keys yet. */
     static KeyFolder empty() throws IOException {
-        KeyFolder folder = folder();
+        return empty(folder());
+    }
+
+    /** The same of any. */
+    static KeyFolder empty(KeyFolder folder) throws IOException {
         if (folder.hasKeys()) {
             Member member = Membership.in(folder, Clock.systemUTC()).member();
             throw new CommandFailed(
@@ -44,6 +57,30 @@ final class OwnKeys {
 
     private static KeyFolder folder() {
         return Keys.folder().orElseThrow(() -> Misuse.of(Keys.VARIABLE + " says that no keys are to be used"));
+    }
+
+    /** Lets this user's node take new keys in, and says so; or says that the machine's node won't. */
+    static void tellNode(PrintWriter out) {
+        List<Path> running = NodeCard.running();
+        try {
+            if (running.contains(UserFolder.own())) {
+                List<Map<String, String>> nodes =
+                        Control.order(new NodeFiles(UserFolder.own()), "look", Duration.ofMinutes(1));
+                out.println("this machine's node takes part; `gridspace node status` says how");
+                nodes.forEach(node ->
+                        node.getOrDefault("problems", "").lines().forEach(problem -> out.println("but: " + problem)));
+            } else if (!running.isEmpty()) {
+                out.println(
+                        "these keys are this user's; the node of the whole machine gets its own by the same command as root");
+            }
+        } catch (IOException e) {
+            out.println("this machine's node doesn't answer: " + e.getMessage());
+        }
+    }
+
+    /** Whether a node runs that uses the keys which are made here. */
+    static boolean hasNode() {
+        return NodeCard.running().contains(UserFolder.own());
     }
 
     /** A name as it was typed, in small letters. */

@@ -3,7 +3,8 @@ package org.gridspace.console.command;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.console.outcome.CommandFailed;
 import org.gridspace.console.outcome.ExitCode;
@@ -17,7 +18,8 @@ import org.gridspace.server.host.Keeping;
 import org.gridspace.server.host.Restoring;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
-import org.gridspace.server.replication.Durability;
+import org.gridspace.tracker.relay.Relay;
+import org.gridspace.tracker.relay.RelayLine;
 import org.gridspace.viewer.GridSpaces;
 import org.gridspace.viewer.OneSpace;
 import org.gridspace.viewer.http.ConsoleServer;
@@ -74,48 +76,15 @@ public final class SpaceCommand extends GridCommand {
             description = "Show the space to browsers at this port; 0 for any free one. Default: not at all.")
     private @Nullable Integer console;
 
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = {
-                "Keep the space in DIR, where it is found again after a restart, and keep replicas of other hosts' spaces there.",
-                "Default: only in memory."
-            })
-    private @Nullable Path data;
+    @Mixin
+    private KeepingOptions kept;
 
     @Option(
-            names = "--durability",
-            paramLabel = "memory|async|fsync",
-            description = {
-                "When what is acknowledged is safe: fsync, once it is on the disk; async, once it is in the operating system's hands (the "
-                        + "end of the process loses nothing, that of the machine its last moments); memory, never.",
-                "Default: fsync with --data, else memory."
-            })
-    private @Nullable String durability;
-
-    @Option(
-            names = "--accept-loss",
+            names = "--relay",
+            paramLabel = "HOST[:PORT]",
             description =
-                    "Go on without what is missing in DIR, if no other host has it; what can't be used stays there. Default: say what is"
-                            + " missing, and don't start.")
-    private boolean acceptsLoss;
-
-    @Option(
-            names = "--replicas",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = {
-                "How many hosts keep the space: 1, 3, 5 or 7. The others are found through the trackers among the hosts with --data.",
-                "Default: ${DEFAULT-VALUE}."
-            })
-    private int replicas;
-
-    @Option(
-            names = "--replace-after",
-            paramLabel = "SECONDS",
-            defaultValue = "300",
-            description = "A host that is gone for this long is replaced by another one. Default: ${DEFAULT-VALUE}.")
-    private long replaceAfter;
+                    "Let others reach the space through the relay there, as from behind a router; needs keys. Default: not.")
+    private @Nullable String relay;
 
     @Option(
             names = "--restore",
@@ -129,11 +98,17 @@ public final class SpaceCommand extends GridCommand {
     @Override
     public Integer call() throws Exception {
         ProcessGuard.watch("space " + name);
-        Keeping keeping = keeping();
+        Keeping keeping = kept.keeping();
+        HostPort via =
+                relay == null ? null : Misuse.checking("--relay", Relay::place).apply(relay);
         GridNetwork grid = network.network();
         network.warnIfInsecure(err());
         Registration.requireNotRevoked(grid);
-        if (Keys.ofProcess() != null && grid.isLoopback() && !grid.areTrackersHere()) {
+        if (via != null
+                && (Keys.ofProcess() == null
+                        || !Objects.requireNonNull(Keys.ofProcess()).member().serves())) {
+            throw Misuse.of("--relay needs keys with the role host");
+        } else if (via == null && Keys.ofProcess() != null && grid.isLoopback() && !grid.areTrackersHere()) {
             err().println("gridspace: without --host ADDRESS other machines can't reach this space");
             err().flush();
         }
@@ -147,6 +122,10 @@ public final class SpaceCommand extends GridCommand {
                         keeping)),
                 restoring());
         ClosedAtExit.of(host);
+        if (via != null) {
+            var own = new HostPort(host.address().host(), host.address().port());
+            ClosedAtExit.of(RelayLine.open(own, true, () -> List.of(via), host::reachedAt));
+        }
         ConsoleServer pages = console == null ? null : show(host, grid, console);
         Registration.awaitLed(name, host::awaitLed, host::otherKeepers);
         if (host.isEnding()) {
@@ -170,39 +149,6 @@ public final class SpaceCommand extends GridCommand {
                 grid.host(), PortOption.check("--console", port), new OneSpace(host.address(), new GridSpaces(grid)));
         ClosedAtExit.of(pages);
         return pages;
-    }
-
-    private @Nullable Keeping keeping() {
-        if (!Keeping.isReplicas(replicas)) {
-            throw Misuse.of("--replicas " + replicas + ": 1, 3, 5 or 7");
-        }
-        Durability when = switch (durability == null ? "" : durability) {
-            case "" -> data == null ? null : Durability.FSYNC;
-            case "memory" -> null;
-            case "async" -> Durability.ASYNC;
-            case "fsync" -> Durability.FSYNC;
-            default -> throw Misuse.of("--durability " + durability + ": memory, async or fsync");
-        };
-        if (data != null && data.toString().isEmpty()) {
-            throw Misuse.of("--data needs a directory: it is empty");
-        }
-        if (acceptsLoss && data == null) {
-            throw Misuse.of("--accept-loss is about what --data DIR keeps");
-        }
-        if (when == null) {
-            if (data != null) {
-                throw Misuse.of("--durability memory keeps nothing in --data " + data + ": leave one of them out");
-            }
-            if (replicas != 1) {
-                throw Misuse.of("--replicas " + replicas + " needs --data DIR, where they are kept");
-            }
-            return null;
-        }
-        Path directory = data;
-        if (directory == null) {
-            throw Misuse.of("--durability " + durability + " needs --data DIR, where the space is kept");
-        }
-        return Misuse.told(() -> new Keeping(directory, when, replicas, Duration.ofSeconds(replaceAfter), acceptsLoss));
     }
 
     private @Nullable Beginning restoring() throws IOException {

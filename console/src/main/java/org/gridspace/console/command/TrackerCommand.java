@@ -3,17 +3,21 @@ package org.gridspace.console.command;
 import java.io.PrintWriter;
 import java.net.BindException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.gridspace.console.outcome.CommandFailed;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.ProcessGuard;
+import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.LocalHttp;
+import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.KeyDesk;
 import org.gridspace.keys.Keys;
 import org.gridspace.keys.Membership;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.gridspace.tracker.authority.Authority;
-import org.gridspace.vocabulary.HostPort;
+import org.gridspace.tracker.relay.Relay;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,6 +59,20 @@ public final class TrackerCommand extends GridCommand {
             description = "Keep registrations here, so that they survive a restart.")
     private @Nullable Path data;
 
+    @Option(
+            names = "--tracker",
+            paramLabel = "HOST:PORT",
+            description =
+                    "Another tracker of the grid, whose members are to use this one, too; may be repeated. Default: the one of this machine's keys.")
+    private List<String> trackers = new ArrayList<>();
+
+    @Option(
+            names = "--relay-rate",
+            paramLabel = "SIZE",
+            description =
+                    "Be a relay for hosts that can't be reached, and pass on so much in a second, such as 10m. Default: not.")
+    private @Nullable String relayRate;
+
     @Override
     public Integer call() throws Exception {
         ProcessGuard.watch("tracker");
@@ -68,16 +86,25 @@ public final class TrackerCommand extends GridCommand {
                 network.insecureNetwork()));
         network.warnIfInsecure(err());
         Membership keys = Keys.ofProcess();
+        List<TrackerAddress> others = trackers.stream()
+                .map(Misuse.checking("--tracker", TrackerAddress::parse))
+                .toList();
+        Misuse.told(() -> new GridNetwork(others, List.of(), config.host(), config.insecureNetwork()));
+        long rate = relayRate == null ? 0 : NodeOptions.rate("--relay-rate", relayRate);
+        if (rate > 0 && keys == null) {
+            throw Misuse.of("--relay-rate needs keys: a relay passes on only what is encrypted");
+        }
         Authority authority = keys == null ? null : Authority.of(keys).orElse(null);
         TrackerServer tracker = start(config, authority);
         ClosedAtExit.of(tracker);
         if (authority != null) {
-            authority.tend();
-            authority
-                    .own()
-                    .folder()
-                    .tracker(new HostPort(
-                            tracker.address().host(), tracker.address().port()));
+            authority.servedAt(tracker.address());
+        }
+        List<TrackerAddress> known =
+                others.isEmpty() && keys != null && authority == null ? TrackerAddress.ofKeys() : others;
+        tracker.introduceTo(known, config.insecureNetwork());
+        if (rate > 0) {
+            ClosedAtExit.of(Relay.start(config.host(), Relay.USUAL_PORT, rate));
         }
         return ServiceLife.serve(
                 out, "tracker - jini://" + tracker.address() + " " + tracker.http(), tracker::awaitClosed);

@@ -1,23 +1,14 @@
 package org.gridspace.console.command;
 
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.stream.Collectors;
 import org.gridspace.console.outcome.CommandFailed;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.ProcessGuard;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.policy.PolicyPlace;
-import org.gridspace.worker.MachineMemory;
 import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
-import org.gridspace.worker.sandbox.SandboxLevel;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code gridspace worker}: takes tasks, runs them sandboxed, writes results. */
 @Command(
@@ -31,66 +22,20 @@ import picocli.CommandLine.Option;
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class WorkerCommand extends GridCommand {
-    private static final String AUTO = "auto";
 
     @Mixin
     private NetworkOptions network;
 
-    @Option(
-            names = "--policy",
-            paramLabel = "FILE",
-            description = {
-                "The Java policy file that binds every task. Default: the one that ships with Gridspace;"
-                        + " `gridspace policy explain` says what it allows."
-            })
-    private @Nullable Path policy;
-
-    @Option(
-            names = "--slots",
-            paramLabel = "N",
-            description = "How many tasks run at a time. Default: one a processor.")
-    private @Nullable Integer slots;
-
     @Mixin
-    private LendingOptions lending;
-
-    @Option(
-            names = "--sandbox",
-            paramLabel = "auto|LEVEL",
-            defaultValue = AUTO,
-            description = {
-                "The sandbox level to run at: full (bubblewrap and security manager), os (bubblewrap), jvm (security"
-                        + " manager), process (limits only), or auto for the strongest that probes confirm here. Below"
-                        + " full, strangers' tasks are taken only if the level is named. Default: ${DEFAULT-VALUE}."
-            })
-    private String sandbox;
-
-    @Option(
-            names = "--memory",
-            paramLabel = "SIZE",
-            description = {
-                "The most memory that all sandboxed processes together may take, such as 4g; with too little for the"
-                        + " slots, fewer are run. Default: three quarters of the machine's or container's."
-            })
-    private @Nullable String memory;
-
-    @Option(
-            names = "--hold",
-            paramLabel = "TIME",
-            converter = Milliseconds.class,
-            description =
-                    "How long a task stays this worker's without a sign of life. Default: 10s, and less for one that has just begun.")
-    private @Nullable Long holdMillis;
+    private WorkerOptions options;
 
     @Override
     public Integer call() throws Exception {
         ProcessGuard.watch("worker");
         GridNetwork grid = network.network();
-        SandboxLevel level = level();
-        Path file = policy == null ? PolicyPlace.standard() : policy;
-        WorkerConfig config = config(grid, file, level);
-        if (!Files.isRegularFile(file)) {
-            throw new CommandFailed(ExitCode.POLICY, "no policy file " + file);
+        WorkerConfig config = options.config().apply(grid);
+        if (!Files.isRegularFile(config.policy())) {
+            throw new CommandFailed(ExitCode.POLICY, "no policy file " + config.policy());
         }
         network.warnIfInsecure(err());
         Registration.requireNotRevoked(grid);
@@ -98,30 +43,5 @@ public final class WorkerCommand extends GridCommand {
         ClosedAtExit.of(worker);
         Registration.await(grid, worker::awaitRegistered);
         return ServiceLife.serve(out(), "worker " + worker.id() + " " + worker.address());
-    }
-
-    private WorkerConfig config(GridNetwork grid, Path file, @Nullable SandboxLevel level) {
-        WorkerConfig usual = WorkerConfig.of(grid, file).withSandbox(level).withLending(lending.lending());
-        Long hold = holdMillis;
-        WorkerConfig config = hold == null ? usual : Misuse.told(() -> usual.withHold(Duration.ofMillis(hold)));
-        Integer count = slots;
-        WorkerConfig counted = count == null ? config : Misuse.told(() -> config.withSlots(count));
-        String size = memory;
-        return size == null ? counted : Misuse.told(() -> counted.withMemory(MachineMemory.parse(size)));
-    }
-
-    private @Nullable SandboxLevel level() {
-        if (sandbox.equals(AUTO)) {
-            return null;
-        }
-        for (SandboxLevel level : SandboxLevel.values()) {
-            if (level.toString().equals(sandbox)) {
-                return level;
-            }
-        }
-        throw Misuse.of("--sandbox " + sandbox + ": auto, "
-                + Arrays.stream(SandboxLevel.values())
-                        .map(SandboxLevel::toString)
-                        .collect(Collectors.joining(" or ")));
     }
 }

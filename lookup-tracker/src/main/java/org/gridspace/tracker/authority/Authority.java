@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Joining;
 import org.gridspace.keys.KeyDesk;
 import org.gridspace.keys.KeyFolder;
@@ -35,6 +36,7 @@ import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.Pem;
 import org.gridspace.keys.Revoked;
 import org.gridspace.keys.Token;
+import org.gridspace.vocabulary.HostPort;
 
 /** A grid's authority, in the folder of its first member. Several processes may work on it: each change is made under a lock on that folder. Thread-safe. */
 public final class Authority implements KeyDesk {
@@ -87,6 +89,30 @@ public final class Authority implements KeyDesk {
             return new Authority(Joining.keep(folder, authority, Pem.of(certificate) + ownerSecret(key, first), clock));
         } catch (GeneralSecurityException e) {
             throw new IOException("this Java makes no keys: " + e.getMessage(), e);
+        }
+    }
+
+    /** Its tracker has started there: that's where new members are sent. */
+    public void servedAt(TrackerAddress tracker) throws IOException {
+        tend();
+        own().folder().tracker(new HostPort(tracker.host(), tracker.port()));
+    }
+
+    /**
+     * Makes a member's keys here, for a machine that gets them as files.
+     *
+     * @param folder which has none yet
+     * @param tracker where that machine finds the tracker
+     */
+    public void equip(Member member, KeyFolder folder, HostPort tracker) throws IOException {
+        Token token = issue(member, TOKEN);
+        try {
+            KeyPair key = Pem.newKey();
+            folder.write(KeyFolder.KEY, Pem.of(key));
+            folder.tracker(tracker);
+            Joining.keep(folder, own().authority(), join(token.secret(), key.getPublic()), Clock.systemUTC());
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the keys that were made can't be used", e);
         }
     }
 

@@ -74,6 +74,11 @@ final class HostedSpace implements AutoCloseable {
         return address;
     }
 
+    /** Its standing with the trackers. */
+    Presence presence() {
+        return presence;
+    }
+
     /** Its server. */
     SpaceServer server() {
         return server;

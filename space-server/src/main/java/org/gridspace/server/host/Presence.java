@@ -25,6 +25,8 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.JeriReference;
 import org.gridspace.discovery.Marks;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.service.Standing;
 import org.gridspace.vocabulary.HostPort;
@@ -56,6 +58,7 @@ final class Presence implements Standing, AutoCloseable {
     private @Nullable GridMember member;
     private @Nullable SpaceAddress address;
     private @Nullable NameWatch names;
+    private @Nullable HostPort relayed;
     private List<CommandLog.Member> replicas = List.of();
 
     /**
@@ -160,8 +163,48 @@ final class Presence implements Standing, AutoCloseable {
             all.put("replicas", Integer.toString(1 + place.replicas().size()));
         }
         String listening = HostPort.text(place.host(), place.port());
+        Membership keys = Keys.ofProcess();
+        if (relayed != null && keys != null) {
+            all.put(FoundSpace.DIRECT, keys.member().name() + "@" + listening);
+            listening = relayed.toString();
+        }
         String name = names == null ? place.name() : names.name();
         return new MemberInfo(MemberInfo.SPACE, name, place.spaceId(), listening, all);
+    }
+
+    /** Others reach it there from now on: at a relay, or where it listens. */
+    void reachedAt(HostPort place) {
+        change(() -> {
+            SpaceAddress own = address;
+            relayed = own != null && place.equals(new HostPort(own.host(), own.port())) ? null : place;
+        });
+    }
+
+    /** Says more of itself; what has an empty value, no longer. */
+    void tell(Map<String, String> more) {
+        change(() -> {
+            attributes.putAll(more);
+            attributes.values().removeIf(String::isEmpty);
+        });
+    }
+
+    private void change(Runnable change) {
+        execute(() -> {
+            change.run();
+            GridMember present = member;
+            SpaceAddress place = address;
+            if (present != null && place != null) {
+                present.replace(info(place), proxy(place), companions(place));
+            }
+        });
+    }
+
+    /** As clients are told. */
+    private SpaceAddress outward(SpaceAddress place) {
+        HostPort relay = relayed;
+        return relay == null
+                ? place
+                : new SpaceAddress(relay.host(), relay.port(), place.spaceId(), place.name(), place.replicas());
     }
 
     /** From here on the name is shared out with other spaces that have it; before, whoever starts the space sees to that. */
@@ -214,12 +257,13 @@ final class Presence implements Standing, AutoCloseable {
         return FoundSpace.of(space.info()).filter(found -> found.isAlive(ALIVE)).isPresent();
     }
 
-    private RemoteSpace proxy(SpaceAddress place) {
+    private RemoteSpace proxy(SpaceAddress own) {
+        SpaceAddress place = outward(own);
         return new RemoteSpace(place, HostCalls.at(place.host(), place.port(), place.spaceId()));
     }
 
-    private static Map<UUID, Object> companions(SpaceAddress place) {
-        var manager = new SpaceTransactions(place);
+    private Map<UUID, Object> companions(SpaceAddress place) {
+        var manager = new SpaceTransactions(outward(place));
         return Map.of(manager.managerId(), manager);
     }
 

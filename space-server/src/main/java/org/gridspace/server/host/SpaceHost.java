@@ -39,6 +39,7 @@ import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.server.replication.disk.HostTaken;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.server.transaction.KeptPlace;
+import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -309,6 +310,16 @@ public final class SpaceHost implements AutoCloseable {
     /** Where it serves, as others see it. */
     public SpaceAddress address() {
         return address;
+    }
+
+    /** From now on others are told to come there: to a relay, or to {@link #address}. */
+    public void reachedAt(HostPort place) {
+        space.presence().reachedAt(place);
+    }
+
+    /** Adds attributes to what trackers say of the space; an empty value removes one. */
+    public void tell(Map<String, String> attributes) {
+        space.presence().tell(Map.copyOf(attributes));
     }
 
     /** Where its proxy can be downloaded; empty if this build has no jar for that. */

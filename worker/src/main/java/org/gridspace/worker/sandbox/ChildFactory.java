@@ -3,10 +3,10 @@ package org.gridspace.worker.sandbox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.apache.commons.pool2.BasePooledObjectFactory;
 import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
+import org.gridspace.disk.Os;
 
 /** Starts blank children for the pool, checks them, and ends them. Thread-safe. */
 final class ChildFactory extends BasePooledObjectFactory<Child> {
@@ -67,7 +67,7 @@ final class ChildFactory extends BasePooledObjectFactory<Child> {
             return Walls.scratch(context.profile());
         }
         Path scratch = Files.createDirectory(folder.resolve("scratch-" + number));
-        return Files.setPosixFilePermissions(scratch, PosixFilePermissions.fromString("rwxrwxrwx"));
+        return Os.setMode(scratch, "rwxrwxrwx");
     }
 
     private boolean isOutside(Path scratch) {

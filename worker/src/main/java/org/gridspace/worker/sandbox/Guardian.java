@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.disk.Os;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  *
  * <p>The operating system alone doesn't do: bubblewrap asks to die with its parent only when it has made its inner process,
- * and if it is killed before it has told that one to go on, the inner one waits for ever.
+ * and if it is killed before it has told that one to go on, the inner one waits for ever. Beyond Linux there is none: children end with their pipe, and the next sandbox removes the folder.
  */
 final class Guardian implements AutoCloseable {
     /** Everything whose command line has this option with the sandbox's name is a process of the sandbox's. */
@@ -59,7 +60,7 @@ final class Guardian implements AutoCloseable {
 
     /** Starts the process, unless it runs. */
     synchronized void watch() throws IOException {
-        if (closed || process != null && process.isAlive()) {
+        if (closed || !Os.isLinux() || process != null && process.isAlive()) {
             return;
         }
         if (process != null) {

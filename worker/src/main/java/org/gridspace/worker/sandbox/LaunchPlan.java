@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.child.ChildMain;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.child.protocol.ChildSettings.Guard;
+import org.gridspace.disk.Os;
 import org.gridspace.policy.SandboxProfile;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +51,7 @@ final class LaunchPlan {
         this.image = image;
         this.level = level;
         this.java = image.feature();
-        this.program = (level.isolated() ? Walls.seen(image.jdk()) : image.jdk()).resolve("bin/java");
+        this.program = Os.java(level.isolated() ? Walls.seen(image.jdk()) : image.jdk());
         this.jvmOptions = JvmOptions.of(profile, network, image, level, java);
         this.stepsDown = stepsDown();
         this.namespaces = List.copyOf(namespaces);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.child.protocol.ChildSettings.Guard;
+import org.gridspace.disk.Os;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
@@ -96,6 +97,9 @@ final class LevelSearch {
     }
 
     private LaunchPlan plan(SandboxLevel level) throws PolicyProblem, IOException {
+        if (level.isolated() && !Os.isLinux()) {
+            throw new SandboxUnavailable("the sandbox's walls and limits are Linux's, and this is " + Os.other());
+        }
         Guard guard = level.guard(profile);
         if (guard != Guard.NONE && !image.hasSecurityManager()) {
             throw new SandboxUnavailable("children run on Java " + image.feature()
@@ -133,6 +137,9 @@ final class LevelSearch {
                 + levels.stream().map(SandboxLevel::toString).collect(Collectors.joining(" and "))));
         if (demanded != null && demanded != SandboxLevel.FULL) {
             lines.add("only the " + demanded + " level was asked for (--sandbox auto takes the strongest there is)");
+        }
+        if (!Os.isLinux()) {
+            return lines;
         }
         if (!reached.isolated() && Tools.find("prlimit").isEmpty()) {
             lines.add("the operating system limits no child: prlimit is not installed ("

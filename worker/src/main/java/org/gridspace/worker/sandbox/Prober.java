@@ -64,7 +64,9 @@ final class Prober {
             byte[] jar = jarOfProbes();
             child.load(sha256(jar), jar);
             if (level == SandboxLevel.PROCESS) {
-                return unlimited(child.run(serialized(new LimitsTask())), plan);
+                return plan.promised().isEmpty()
+                        ? Optional.empty()
+                        : unlimited(child.run(serialized(new LimitsTask())), plan);
             }
             return unheld(child.run(serialized(
                     level.guard(profile) == Guard.NONE

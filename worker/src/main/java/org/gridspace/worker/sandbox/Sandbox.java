@@ -17,6 +17,7 @@ import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import org.gridspace.child.image.Jdk;
 import org.gridspace.child.image.SandboxImage;
+import org.gridspace.disk.Os;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.jspecify.annotations.Nullable;
@@ -200,10 +201,11 @@ public final class Sandbox implements AutoCloseable {
 
     /**
      * Whether a task that wants to get out is held to all of the policy, as far as the level goes: without Java's own layer there's nobody to tell one host from
-     * another, and where that layer is all there is, whoever may do everything inside gets past it.
+     * another, and where that layer is all there is, whoever may do everything inside gets past it. Beyond Linux nothing bounds what a child takes.
      */
     public boolean holdsStrangers() {
-        return !profile.everythingInside() || profile.onlyByManager().isEmpty() && level != SandboxLevel.JVM;
+        return Os.isLinux()
+                && (!profile.everythingInside() || profile.onlyByManager().isEmpty() && level != SandboxLevel.JVM);
     }
 
     /** The feature version of its children's Java. */
@@ -245,6 +247,12 @@ public final class Sandbox implements AutoCloseable {
     /** The most memory that one child can take, in bytes: heap, direct memory, stacks and the JVM's own. */
     public long childBytes() {
         return capacity.childBytes();
+    }
+
+    /** Whether blank children are kept ready; if not, those that are end. */
+    public void keepSpares(boolean are) {
+        pool.setMinIdle(are ? capacity.spares() : 0);
+        inBackground(are ? this::fill : pool::clear);
     }
 
     /** How many blank children are ready. */

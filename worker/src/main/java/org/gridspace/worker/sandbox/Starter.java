@@ -5,12 +5,15 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.disk.Os;
 
 /**
  * Starts all child processes from one thread that lives as long as they do: a process that asks to die with its parent
@@ -25,6 +28,9 @@ final class Starter implements AutoCloseable {
     /** Where the C library has it. */
     static final String UNICODE_FILES = "/usr/lib/locale/C.utf8";
 
+    /** Windows finds its own libraries by the first, and Java its own by the second where there's no {@code /proc}. */
+    private static final Set<String> NEEDED_ELSEWHERE = Set.of("SYSTEMROOT", "LD_LIBRARY_PATH");
+
     private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
         Thread starter = new Thread(task, "gridspace-sandbox-start");
         starter.setDaemon(true);
@@ -37,7 +43,9 @@ final class Starter implements AutoCloseable {
      */
     Process start(Path folder, List<String> command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-        builder.environment().clear();
+        builder.environment()
+                .keySet()
+                .removeIf(name -> Os.isLinux() || !NEEDED_ELSEWHERE.contains(name.toUpperCase(Locale.ROOT)));
         builder.environment().put(LOCALE, UNICODE);
         boolean interrupted = false;
         try {

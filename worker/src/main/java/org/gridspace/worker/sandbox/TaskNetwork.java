@@ -6,10 +6,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.child.protocol.ChildSettings.Permit;
+import org.gridspace.disk.Os;
 import org.gridspace.policy.GrantedHost;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
@@ -94,7 +94,7 @@ record TaskNetwork(
     }
 
     private static Path readable(Path file) throws IOException {
-        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        return Os.setMode(file, "rw-r--r--");
     }
 
     private static List<InetAddress> addresses(SandboxProfile profile, GrantedHost host) throws PolicyProblem {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.gridspace.disk.Os;
 
 /** Programs of the operating system that a sandbox is built with. No state. */
 final class Tools {
@@ -12,8 +13,11 @@ final class Tools {
 
     private Tools() {}
 
-    /** The path of a program, looked for where the system keeps its own; never where {@code PATH} says. */
+    /** The path of a program, looked for where the system keeps its own; never where {@code PATH} says. They are Linux's: others' namesakes don't count. */
     static Optional<Path> find(String name) {
+        if (!Os.isLinux()) {
+            return Optional.empty();
+        }
         for (String place : PLACES) {
             Path path = Path.of(place, name);
             if (Files.isExecutable(path)) {
@@ -50,10 +54,11 @@ final class Tools {
         return what + " (" + OsPackage.UTIL_LINUX.command() + ")";
     }
 
-    /** Whether this process is root. */
+    /** Whether this process is Linux's root, whose children are other users. */
     static boolean isRoot() {
         try {
-            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+            return Os.isLinux()
+                    && Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
         } catch (IOException | UnsupportedOperationException e) {
             return "root".equals(System.getProperty("user.name"));
         }

@@ -6,13 +6,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.disk.FileClaim;
+import org.gridspace.disk.Os;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WorkFolder implements AutoCloseable {
     private static final String PREFIX = "gridspace-sandbox-";
-    private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d+)-(\\d+)-.*");
+    private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d{1,18})-(\\d+)-.*");
     /** Among the fields after the command's name. */
     private static final int START_TIME = 22 - 3;
 
@@ -45,7 +45,8 @@ final class WorkFolder implements AutoCloseable {
         sweep(temporary);
         String self = Long.toString(ProcessHandle.current().pid());
         String random = Long.toUnsignedString(RANDOM.nextLong());
-        return new WorkFolder(temporary.resolve(PREFIX + self + "-" + startOf(self) + "-" + random));
+        return new WorkFolder(
+                temporary.resolve(PREFIX + self + "-" + (Os.isLinux() ? startOf(self) : "0") + "-" + random));
     }
 
     /**
@@ -79,15 +80,18 @@ final class WorkFolder implements AutoCloseable {
      * @throws IOException if it can't be made, or somebody else has
      */
     void create() throws IOException {
+        if (!Os.isLinux()) { // children are this user, and Windows renames no folder with an open file in it
+            Files.createDirectory(path, Os.mode(path, "rwx------"));
+            claim = FileClaim.of(path.resolve(LOCK)).orElseThrow(() -> new IOException(path + " is somebody else's"));
+            Files.createDirectory(inputs());
+            return;
+        }
         Path unclaimed = path.resolveSibling("." + path.getFileName()); // which nobody removes
-        Files.createDirectory(
-                unclaimed, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectory(unclaimed, Os.mode(unclaimed, "rwx------"));
         try {
             claim = FileClaim.of(unclaimed.resolve(LOCK)).orElseThrow();
-            Files.setPosixFilePermissions(
-                    unclaimed, PosixFilePermissions.fromString("rwxr-xr-x")); // whatever the umask is
-            Path inputs = Files.createDirectory(unclaimed.resolve(INPUTS));
-            Files.setPosixFilePermissions(inputs, PosixFilePermissions.fromString("-wx--x--x"));
+            Os.setMode(unclaimed, "rwxr-xr-x"); // whatever the umask is
+            Os.setMode(Files.createDirectory(unclaimed.resolve(INPUTS)), "-wx--x--x");
             Files.move(unclaimed, path, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | RuntimeException e) {
             release();
@@ -128,7 +132,7 @@ final class WorkFolder implements AutoCloseable {
      * unless they were killed together with them.
      */
     static void sweep(Path temporary) throws IOException {
-        Object owner = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
+
         List<Path> entries;
         try (Stream<Path> all = Files.list(temporary)) {
             entries = all.filter(p -> p.getFileName().toString().startsWith(PREFIX))
@@ -136,17 +140,20 @@ final class WorkFolder implements AutoCloseable {
         }
         for (Path entry : entries) {
             Matcher name = NAME.matcher(entry.getFileName().toString());
-            if (name.matches() && isOwned(entry, owner) && !isUsed(entry, name)) {
+            if (name.matches() && isOwned(entry) && !isUsed(entry, name)) {
                 Guardian.of(entry).close();
                 delete(entry);
             }
         }
     }
 
-    private static boolean isOwned(Path entry, Object owner) {
+    /** Beyond Linux each user has a folder for temporary files of his own. */
+    private static boolean isOwned(Path entry) {
         try {
             return !Files.isSymbolicLink(entry)
-                    && Files.getAttribute(entry, "unix:uid").equals(owner);
+                    && (!Os.isLinux()
+                            || Files.getAttribute(entry, "unix:uid")
+                                    .equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid")));
         } catch (IOException e) {
             return false;
         }
@@ -155,6 +162,9 @@ final class WorkFolder implements AutoCloseable {
     private static boolean isUsed(Path entry, Matcher name) {
         try {
             Path lock = entry.resolve(LOCK);
+            if (!Os.isLinux() && !Files.exists(entry.resolve(INPUTS))) { // it's being made, or was removed in part
+                return ProcessHandle.of(Long.parseLong(name.group(1))).isPresent();
+            }
             return Files.exists(lock) ? FileClaim.isClaimed(lock) : isAlive(name.group(1), name.group(2));
         } catch (IOException e) {
             return true; // who can say
@@ -185,7 +195,7 @@ final class WorkFolder implements AutoCloseable {
     private static void unlock(Path inputs) {
         try {
             if (Files.exists(inputs)) {
-                Files.setPosixFilePermissions(inputs, PosixFilePermissions.fromString("rwx------"));
+                Os.setMode(inputs, "rwx------");
             }
         } catch (IOException e) {
             System.getLogger(WorkFolder.class.getName())

@@ -1,4 +1,8 @@
 package org.gridspace.worker.hostile;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ExecutionException;
+import org.gridspace.failure.GridUnavailable;
+import java.util.concurrent.TimeoutException;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,6 +28,7 @@ public final class CatalogueRun {
 
     private final Path folder;
     private final byte[] library;
+ private final AtomicInteger made = new AtomicInteger();
 
     private CatalogueRun(Path folder) throws IOException {
         this.folder = folder;
@@ -68,12 +73,21 @@ public final class CatalogueRun {
         thread.start();
     }
 
+    /** A ground that ran out of time among its neighbours is tried once more with the machine to itself. What it finds wrong is never tried again. */
     private static List<Line> all(List<Callable<List<Line>>> grounds) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE);
         List<Line> lines = new ArrayList<>();
         try {
-            for (Future<List<Line>> ground : threads.invokeAll(grounds)) {
-                lines.addAll(ground.get());
+            List<Future<List<Line>>> tried = threads.invokeAll(grounds);
+            for (int i = 0; i < grounds.size(); i++) {
+                try {
+                    lines.addAll(tried.get(i).get());
+                } catch (ExecutionException e) {
+                    if (!(e.getCause() instanceof TimeoutException || e.getCause() instanceof GridUnavailable)) {
+                        throw e;
+                    }
+                    lines.addAll(grounds.get(i).call());
+                }
             }
         } finally {
             threads.shutdownNow();
@@ -116,7 +130,7 @@ public final class CatalogueRun {
 
     private List<Line> sandboxed(SandboxLevel level, Terms terms, List<Catalogued> attacks, String name)
             throws Exception {
-        Path own = Files.createDirectory(folder.resolve(name));
+        Path own = Files.createDirectory(folder.resolve(name + "-" + made.incrementAndGet()));
         try (var ground = new SandboxGround(level, terms, library, own)) {
             return ground.lines(attacks);
         }

@@ -1,4 +1,5 @@
 package org.gridspace.worker.hostile;
+import java.util.stream.Collectors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -76,8 +77,8 @@ class HostileCatalogueTest {
         options.addAll(compiling);
         String[] arguments =
                 Stream.concat(Stream.of(home.toString()), Stream.of(more)).toArray(String[]::new);
-        var builder = new ProcessBuilder(user.java(options, CatalogueRun.class, arguments))
-                .redirectError(new File("target/catalogue-" + home.getFileName() + ".err"));
+        Path errors = Path.of("target", "catalogue-" + home.getFileName() + ".err");
+        var builder = new ProcessBuilder(user.java(options, CatalogueRun.class, arguments)).redirectError(errors.toFile());
         builder.environment().put(Targets.SECRET_NAME, Targets.SECRET);
         try {
             Process process = builder.start();
@@ -85,7 +86,7 @@ class HostileCatalogueTest {
                     new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
                 List<String> said = out.lines().toList();
                 assertThat(said)
-                        .as("what the run in %s printed", home)
+                        .as("what the run in %s printed; %s", home, said.isEmpty() ? cause(errors) : "")
                         .isNotEmpty()
                         .endsWith("END");
                 return said.stream().limit(said.size() - 1L).map(Line::parse).toList();
@@ -95,6 +96,16 @@ class HostileCatalogueTest {
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }
+    }
+
+    /** What has ended a run. */
+    private static String cause(Path errors) throws IOException {
+        return new String(Files.readAllBytes(errors), StandardCharsets.UTF_8)
+                .lines()
+                .dropWhile(line -> !line.startsWith("Exception in thread \"main\""))
+                .filter(line -> !line.startsWith("\t") || line.contains(".hostile."))
+                .limit(10)
+                .collect(Collectors.joining("\n"));
     }
 
     private static Predicate<Line> at(String ground) {

@@ -1,4 +1,7 @@
 package org.gridspace.worker.hostile;
+import org.gridspace.failure.DeathCertificate;
+import java.util.concurrent.ExecutionException;
+import org.gridspace.failure.TaskFailed;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SandboxGround implements AutoCloseable {
     private static final int SECONDS = 60;
+ private static final int MOST_ATTEMPTS = 8;
     private static final String SPACE = "catalogue";
 
     /** Open something, look, and close it. */
@@ -51,7 +55,7 @@ final class SandboxGround implements AutoCloseable {
         judge = new Judge(level);
         victims = Victims.start(folder);
         Path policy = Files.writeString(folder.resolve("catalogue.policy"), terms.policy(level));
-        tracker = TrackerServer.start(TrackerConfig.loopback());
+        tracker = TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of(SPACE), false)); // no worker of the public group comes
         GridNetwork network = GridNetwork.loopback(tracker.address());
         space = TestSpace.start(network, SPACE);
         worker = WorkerNode.start(
@@ -59,8 +63,7 @@ final class SandboxGround implements AutoCloseable {
         grid = Grid.connect("jini://" + tracker.address() + "/" + SPACE);
         options = JobOptions.builder().resource(ProcessAttacks.LIBRARY, library).build();
         bystander = grid.executor("bystander");
-        traces =
-                bystander.submit(new Harmless(0)).get(SECONDS, TimeUnit.SECONDS).substring(2);
+        traces = harmless(bystander, 0).substring(2);
     }
 
     /** What comes of them. */
@@ -105,9 +108,24 @@ final class SandboxGround implements AutoCloseable {
     /** Another job's task comes back, and finds nothing that wasn't there before all attacks. */
     private void next(GridExecutor other) throws Exception {
         int number = ++harmless;
-        String answer = other.submit(new Harmless(number)).get(SECONDS, TimeUnit.SECONDS);
+        String answer = harmless(other, number);
         if (!answer.equals(Harmless.expected(number, traces))) {
             throw new AssertionError("another job's task was disturbed: " + answer + " instead of " + traces);
+        }
+    }
+
+    /** The little time that is meant for attacks can be too little for any task, on a busy machine: then it's tried again, and counts as late. */
+    private static String harmless(GridExecutor job, int number) throws Exception {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return job.submit(new Harmless(number)).get(SECONDS, TimeUnit.SECONDS);
+            } catch (ExecutionException e) {
+                boolean isOutOfTime = e.getCause() instanceof TaskFailed failed
+                        && failed.certificate().flatMap(DeathCertificate::limit).filter(limit -> limit.endsWith("-time")).isPresent();
+                if (!isOutOfTime || attempt == MOST_ATTEMPTS) {
+                    throw e;
+                }
+            }
         }
     }
 

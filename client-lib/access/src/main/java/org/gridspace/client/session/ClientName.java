@@ -83,7 +83,8 @@ public final class ClientName {
         return main.isEmpty() ? "java" : main;
     }
 
-    private static String machine() {
+    /** What this machine is called; maybe empty. */
+    public static String machine() {
         try {
             return Files.readString(HOST).strip();
         } catch (IOException | SecurityException e) { // another system, or a policy that doesn't let it be read

@@ -1,0 +1,138 @@
+package org.gridspace.discovery;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.gridspace.keys.DoorSocket;
+import org.gridspace.keys.GridSockets;
+import org.gridspace.keys.MemberSocket;
+import org.gridspace.vocabulary.HostPort;
+
+/**
+ * Both ends of one exchange: the caller tells whom it knows, and is told. With keys only members get in. Thread-safe; a thread that accepts, and one for
+ * each caller.
+ */
+final class GossipDoor implements AutoCloseable {
+    /** Tried first where other machines may remember it. */
+    static final int USUAL_PORT = 4170;
+
+    private static final Logger LOG = System.getLogger(GossipDoor.class.getName());
+    private static final int MAGIC = 0x47534731;
+    private static final int MOST_CALLERS = 64;
+    private static final int CONNECT_MILLIS = 2_000;
+    private static final int EXCHANGE_SECONDS = 15;
+
+    private final ServerSocket listening;
+    private final Door door;
+    private final UnaryOperator<List<Sighting>> answer;
+    private final Semaphore callers = new Semaphore(MOST_CALLERS);
+    private final ThreadFactory threads = TrackerSearch.threads("gridspace-peers");
+
+    /** Listens at the network's own address. */
+    GossipDoor(GridNetwork network, String circle, UnaryOperator<List<Sighting>> answer) throws IOException {
+        this.listening = listen(network);
+        this.door = new Door(new HostPort(network.advertisedHost(), listening.getLocalPort()), circle);
+        this.answer = answer;
+        threads.newThread(this::accept).start();
+    }
+
+    private static ServerSocket listen(GridNetwork network) throws IOException {
+        try {
+            return DoorSocket.at(network.host(), network.isLoopback() ? 0 : USUAL_PORT);
+        } catch (BindException e) {
+            return DoorSocket.at(network.host(), 0);
+        }
+    }
+
+    /** As others are told. */
+    Door door() {
+        return door;
+    }
+
+    private void accept() {
+        while (!listening.isClosed()) {
+            try {
+                Socket socket = listening.accept();
+                if (callers.tryAcquire()) {
+                    threads.newThread(() -> serve(socket)).start();
+                } else {
+                    socket.close();
+                }
+            } catch (IOException e) {
+                LOG.log(Level.DEBUG, "Nobody was accepted", e);
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50)); // as when there are too many open files
+            }
+        }
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            closeInTime(socket);
+            DataInputStream in = input(socket);
+            String circle = in.readUTF();
+            if (circle.isEmpty() || circle.equals(door.circle()) || socket instanceof MemberSocket) {
+                say(socket, door.circle(), answer.apply(Sighting.read(in)));
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.log(Level.DEBUG, "A member's call came to nothing", e);
+        } finally {
+            callers.release();
+        }
+    }
+
+    /** Calls at a door. */
+    static List<Sighting> call(Door door, Supplier<List<Sighting>> known) throws IOException {
+        try (Socket socket = GridSockets.toAnyMember().createSocket()) {
+            closeInTime(socket);
+            socket.connect(
+                    new InetSocketAddress(door.place().host(), door.place().port()), CONNECT_MILLIS);
+            say(socket, door.circle(), known.get());
+            DataInputStream in = input(socket);
+            in.readUTF();
+            return Sighting.read(in);
+        }
+    }
+
+    private static void say(Socket socket, String circle, List<Sighting> known) throws IOException {
+        var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+        out.writeInt(MAGIC);
+        out.writeUTF(circle);
+        Sighting.write(known, out);
+        out.flush();
+    }
+
+    private static DataInputStream input(Socket socket) throws IOException {
+        var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+        if (in.readInt() != MAGIC) {
+            throw new IOException("no member of a grid");
+        }
+        return in;
+    }
+
+    /** One limit for reading and writing, however slowly the other side does either. */
+    private static void closeInTime(Socket socket) {
+        CompletableFuture.delayedExecutor(EXCHANGE_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                .execute(() -> DoorSocket.drop(socket));
+    }
+
+    @Override
+    public void close() {
+        DoorSocket.drop(listening);
+    }
+}

@@ -1,0 +1,118 @@
+package org.gridspace.discovery;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Calls other members while no tracker answers. Each round calls one host, which many call, and one of all the others; the first rounds call many. One thread,
+ * which sleeps as long as there is a tracker, and one for each call. Thread-safe.
+ */
+final class GossipRounds implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(GossipRounds.class.getName());
+    private static final long FIRST_PAUSE_MILLIS = 1_000;
+    private static final long PAUSE_MILLIS = 4_000;
+    private static final long UNDECIDED_MILLIS = 200;
+
+    private final Gossip gossip;
+    private final GridNetwork network;
+    private final Semaphore nudges = new Semaphore(0);
+    private final ExecutorService calls = Executors.newCachedThreadPool(TrackerSearch.threads("gridspace-gossip"));
+    private final Set<Door> calling = ConcurrentHashMap.newKeySet();
+    private final Set<Door> failing = ConcurrentHashMap.newKeySet();
+    private volatile long pauseMillis;
+
+    GossipRounds(Gossip gossip, GridNetwork network) {
+        this.gossip = gossip;
+        this.network = network;
+        calls.execute(this::run);
+    }
+
+    /** Something has changed: if there is no tracker, all are called at once. */
+    void hurry() {
+        pauseMillis = 0;
+        nudges.release();
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                long waitMillis = switch (gossip.standing()) {
+                    case LISTED -> Long.MAX_VALUE;
+                    case UNDECIDED -> UNDECIDED_MILLIS;
+                    case ALONE -> round();
+                };
+                if (nudges.tryAcquire(waitMillis, TimeUnit.MILLISECONDS)) {
+                    nudges.drainPermits();
+                }
+            }
+        } catch (InterruptedException | RejectedExecutionException e) {
+            LOG.log(Level.TRACE, "Closed", e);
+        }
+    }
+
+    /** Answers how long it is until the next one. */
+    private long round() {
+        long before = pauseMillis;
+        pauseMillis = Math.max(FIRST_PAUSE_MILLIS, Math.min(2 * before, PAUSE_MILLIS));
+        List<Door> all = gossip.doors();
+        failing.retainAll(all);
+        if (before == 0 || !gossip.stands()) {
+            all.stream().limit(Remembered.MOST).forEach(this::call);
+        } else {
+            List<Door> hosts = gossip.doorsOfHosts().stream()
+                    .filter(door -> !failing.contains(door))
+                    .toList();
+            callOne(
+                    hosts.isEmpty()
+                            ? all.stream()
+                                    .filter(door -> !failing.contains(door))
+                                    .toList()
+                            : hosts);
+            callOne(all);
+        }
+        return pauseMillis;
+    }
+
+    private void callOne(List<Door> doors) {
+        if (!doors.isEmpty()) {
+            call(doors.get(ThreadLocalRandom.current().nextInt(doors.size())));
+        }
+    }
+
+    private void call(Door door) {
+        if (calling.add(door)) {
+            calls.execute(() -> exchange(door));
+        }
+    }
+
+    private void exchange(Door door) {
+        try {
+            if (door.circle().isEmpty() || Hearsay.mayCall(door.place().host(), network)) {
+                gossip.answered(door, GossipDoor.call(door, gossip::sightings));
+                failing.remove(door);
+            } else {
+                failing.add(door);
+            }
+        } catch (IOException | RuntimeException e) {
+            failing.add(door);
+            LOG.log(Level.DEBUG, "No member answers at " + door.place() + ": " + e);
+        } finally {
+            calling.remove(door);
+        }
+    }
+
+    @Override
+    public void close() {
+        calls.shutdownNow();
+    }
+}

@@ -1,0 +1,180 @@
+package org.gridspace.console.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.gridspace.console.node.Node;
+import org.gridspace.console.node.Plan;
+import org.gridspace.console.outcome.CommandFailed;
+import org.gridspace.console.outcome.Suggestion;
+import org.gridspace.disk.SavedText;
+import org.gridspace.disk.UserFolder;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * A node's settings: lines of {@code name = value}, each of which is one of {@link NodeOptions}. What the command line says goes before them. Immutable.
+ *
+ * @param isNamed whether somebody has named the file, so that it has to be there
+ * @param given the options of the command line, each with its values
+ */
+record SettingsFile(Path file, boolean isNamed, Map<String, List<String>> given) implements Node.Settings {
+    private static final int MOST_BYTES = 64 << 10;
+    private static final int MOST_LINES = 256;
+    private static final Pattern LINE = Pattern.compile("(?:--)?([\\w-]+)\\s*[=:]\\s*(.*)");
+    private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1\\s*(#.*)?");
+    private static final Pattern COMMENT = Pattern.compile("(^|\\s)#.*");
+
+    /** One setting, as an option. */
+    private record Line(int number, String option, String value) {}
+
+    @Override
+    public Plan read() throws IOException {
+        List<Line> lines = lines();
+        try {
+            return plan(lines);
+        } catch (CommandFailed e) {
+            String why = String.valueOf(e.getMessage());
+            for (int i = lines.size() - 1; i >= 0; i--) {
+                List<Line> others = new ArrayList<>(lines);
+                Line suspect = others.remove(i);
+                if (!why.equals(complaint(others))) {
+                    throw wrong(suspect.number, why.replaceAll("(^|[ '])--(?=[a-z])", "$1"));
+                }
+            }
+            throw e;
+        }
+    }
+
+    private String complaint(List<Line> lines) {
+        try {
+            plan(lines);
+            return "";
+        } catch (CommandFailed e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    private Plan plan(List<Line> lines) {
+        List<String> words = new ArrayList<>();
+        given.forEach((option, values) -> values.forEach(value -> words.add(option + "=" + value)));
+        lines.stream()
+                .filter(line -> !given.containsKey(line.option))
+                .forEach(line -> words.add(line.option + "=" + line.value));
+        var options = new NodeOptions();
+        try {
+            new CommandLine(options).parseArgs(words.toArray(String[]::new));
+        } catch (ParameterException e) {
+            throw Misuse.of(
+                    e.getArgSpec() instanceof OptionSpec option
+                                    && option.auxiliaryTypes().length > 0
+                                    && e.getCause() instanceof CommandLine.TypeConversionException cause
+                            ? option.longestName() + ": "
+                                    + String.valueOf(cause.getMessage())
+                                            .replaceFirst("is not an? (int|long)$", "is no whole number")
+                            : String.valueOf(e.getMessage()));
+        }
+        return options.plan();
+    }
+
+    private List<Line> lines() throws IOException {
+        CommandSpec known = CommandSpec.forAnnotatedObject(new NodeOptions());
+        List<String> texts = text().lines().map(String::strip).toList();
+        List<Line> lines = new ArrayList<>();
+        for (int number = 1; number <= texts.size(); number++) {
+            String text = texts.get(number - 1);
+            if (!text.isEmpty() && !text.startsWith("#")) {
+                lines.add(line(number, text, known, lines));
+            }
+        }
+        return lines;
+    }
+
+    private String text() throws IOException {
+        if (!isNamed && !Files.exists(file)) {
+            return "";
+        } else if (Files.isDirectory(file)) {
+            throw Misuse.of(file + " is a folder, and no file of settings");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MOST_BYTES + 1);
+            if (bytes.length > MOST_BYTES) {
+                throw Misuse.of(file + " has more than 64 KiB, and so can't be a node's settings");
+            }
+            return SavedText.of(bytes);
+        }
+    }
+
+    private Line line(int number, String text, CommandSpec known, List<Line> before) {
+        Matcher parts = LINE.matcher(text);
+        if (!parts.matches()) {
+            throw wrong(number, "a setting is NAME = VALUE, such as slots = 2");
+        } else if (before.size() == MOST_LINES) {
+            throw wrong(number, "a node has at most " + MOST_LINES + " settings");
+        }
+        String name = parts.group(1).toLowerCase(Locale.ROOT).replace('_', '-');
+        OptionSpec option = known.optionsMap().get("--" + name);
+        if (option == null) {
+            List<String> names = known.optionsMap().keySet().stream()
+                    .map(each -> each.substring(2))
+                    .toList();
+            throw wrong(
+                    number,
+                    "there is no setting '" + name + "'"
+                            + Suggestion.nearest(name, names)
+                                    .map(near -> "; did you mean '" + near + "'?")
+                                    .orElse("; `gridspace help node` lists them"));
+        }
+        for (Line other : before) {
+            if (!option.isMultiValue() && other.option.equals(option.longestName())) {
+                throw wrong(number, name + " is set in line " + other.number + " already");
+            }
+        }
+        Matcher quoted = QUOTED.matcher(parts.group(2));
+        String value = quoted.matches()
+                ? quoted.group(2)
+                : COMMENT.matcher(parts.group(2)).replaceFirst("").strip();
+        if (value.isEmpty() || value.chars().anyMatch(Character::isISOControl)) {
+            throw wrong(number, name + " has no value that can be read");
+        }
+        return new Line(number, option.longestName(), meant(number, option, value));
+    }
+
+    /** Yes and no as people write them, and paths from where the file is. */
+    private String meant(int number, OptionSpec option, String value) {
+        if (option.typeInfo().isBoolean()) {
+            return switch (value.toLowerCase(Locale.ROOT)) {
+                case "yes", "true", "on" -> "true";
+                case "no", "false", "off" -> "false";
+                default -> throw wrong(number, option.longestName().substring(2) + " is yes or no, not " + value);
+            };
+        } else if (option.type() == Path.class) {
+            try {
+                return (value.startsWith("~/")
+                                ? UserFolder.home().resolve(value.substring(2))
+                                : file.resolveSibling(value))
+                        .toString();
+            } catch (IllegalArgumentException e) {
+                throw wrong(number, value + " can't be the name of a file here");
+            }
+        }
+        return Set.of("none", "auto", "idle", "always").contains(value.toLowerCase(Locale.ROOT))
+                        && option.paramLabel().contains("|")
+                ? value.toLowerCase(Locale.ROOT)
+                : value;
+    }
+
+    private CommandFailed wrong(int number, String why) {
+        return Misuse.of(file + ":" + number + ": " + why);
+    }
+}

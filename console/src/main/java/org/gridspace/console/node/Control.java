@@ -1,0 +1,134 @@
+package org.gridspace.console.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.NodeCard;
+import org.gridspace.disk.FileClaim;
+import org.gridspace.disk.OwnFile;
+
+/**
+ * Both ends of the line for orders: a port on loopback, and a secret in a file that only the node's users can read. A request is the secret and an order, the
+ * answer a text. Thread-safe; a thread for each caller.
+ */
+public final class Control implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(Control.class.getName());
+    private static final int REQUEST_MILLIS = 2_000;
+    private static final int MOST_CALLERS = 32;
+    private static final int SECRET_BYTES = 32;
+    private static final int MOST_ANSWER = 1 << 20;
+
+    private final ServerSocket listening =
+            new ServerSocket(0, MOST_CALLERS, InetAddress.getByName(GridNetwork.LOOPBACK));
+    private final byte[] secret = new byte[SECRET_BYTES];
+    private final Semaphore callers = new Semaphore(MOST_CALLERS);
+    private final NodeFiles files;
+    private final Obeying node;
+
+    /** Who does what is ordered. */
+    @FunctionalInterface
+    interface Obeying {
+        String obey(String order) throws IOException, InterruptedException;
+    }
+
+    Control(NodeFiles files, Obeying node) throws IOException {
+        this.files = files;
+        this.node = node;
+        new SecureRandom().nextBytes(secret);
+        OwnFile.replace(
+                files.control(),
+                ByteBuffer.allocate(Integer.BYTES + SECRET_BYTES)
+                        .putInt(listening.getLocalPort())
+                        .put(secret)
+                        .array());
+        start(this::accept);
+    }
+
+    private static void start(Runnable task) {
+        var thread = new Thread(task, "gridspace-orders");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void accept() {
+        while (!listening.isClosed()) {
+            try {
+                Socket socket = listening.accept();
+                callers.acquireUninterruptibly();
+                start(() -> serve(socket));
+            } catch (IOException e) {
+                LOG.log(Level.TRACE, "Nobody was accepted", e);
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50)); // as when there are too many open files
+            }
+        }
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            socket.setSoTimeout(REQUEST_MILLIS);
+            var in = new DataInputStream(socket.getInputStream());
+            if (MessageDigest.isEqual(secret, in.readNBytes(SECRET_BYTES))) {
+                socket.getOutputStream().write(node.obey(in.readUTF()).getBytes(UTF_8));
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.log(Level.DEBUG, "An order came to nothing", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            callers.release();
+        }
+    }
+
+    /**
+     * Gives a node an order, and waits until it's carried out. One that is only starting is waited for, too.
+     *
+     * @return its {@link Status}, and those of its further grids
+     */
+    public static List<Map<String, String>> order(NodeFiles node, String order, Duration patience) throws IOException {
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (!Files.exists(node.control())
+                && FileClaim.isClaimed(NodeCard.claimIn(node.home()))
+                && deadline - System.nanoTime() > 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+        }
+        ByteBuffer said = ByteBuffer.wrap(Files.readAllBytes(node.control()));
+        try (var socket = new Socket(GridNetwork.LOOPBACK, said.getInt())) {
+            socket.setSoTimeout((int) Math.max(1, Math.min(patience.toMillis(), Integer.MAX_VALUE)));
+            var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+            out.write(said.array(), said.position(), said.remaining());
+            out.writeUTF(order);
+            out.flush();
+            String answer = new String(socket.getInputStream().readNBytes(MOST_ANSWER), UTF_8);
+            if (answer.isEmpty()) {
+                throw new EOFException("the node hasn't answered; its log is " + node.log());
+            }
+            return Status.parse(answer);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listening.close();
+        Files.deleteIfExists(files.control());
+    }
+}

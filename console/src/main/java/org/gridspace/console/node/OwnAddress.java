@@ -1,0 +1,63 @@
+package org.gridspace.console.node;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.Comparator;
+import java.util.List;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.vocabulary.HostPort;
+
+/** Finds the address by which others reach this machine. Sends nothing. No state. */
+final class OwnAddress {
+    private OwnAddress() {}
+
+    /** The one that packets to the first of these others leave from; else that of the first network card; else loopback. */
+    static String toward(List<HostPort> others) {
+        for (HostPort other : others) {
+            try (var socket = new DatagramSocket()) {
+                socket.connect(new InetSocketAddress(other.host(), other.port()));
+                if (!socket.getLocalAddress().isAnyLocalAddress()) {
+                    return socket.getLocalAddress().getHostAddress();
+                }
+            } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+                continue; // no route, or no name, as while the machine starts
+            }
+        }
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .filter(OwnAddress::isUp)
+                    .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+                    .min(Comparator.comparing(address -> !(address instanceof Inet4Address)))
+                    .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
+                    .orElse(GridNetwork.LOOPBACK);
+        } catch (SocketException e) {
+            return GridNetwork.LOOPBACK;
+        }
+    }
+
+    private static boolean isUp(NetworkInterface card) {
+        try {
+            return card.isUp();
+        } catch (SocketException e) {
+            return false;
+        }
+    }
+
+    /** Whether it's one of this machine's, and not loopback. */
+    static boolean isOuter(String host) {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            return !address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

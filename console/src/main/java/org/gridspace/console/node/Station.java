@@ -1,0 +1,319 @@
+package org.gridspace.console.node;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.gridspace.client.session.ClientName;
+import org.gridspace.discovery.AddressRefused;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.NodeCard;
+import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
+import org.gridspace.keys.Role;
+import org.gridspace.server.host.SpaceHost;
+import org.gridspace.server.host.SpaceHostConfig;
+import org.gridspace.tracker.TrackerConfig;
+import org.gridspace.tracker.TrackerServer;
+import org.gridspace.tracker.authority.Authority;
+import org.gridspace.tracker.relay.Relay;
+import org.gridspace.tracker.relay.RelayLine;
+import org.gridspace.vocabulary.HostPort;
+import org.gridspace.worker.WorkerConfig;
+import org.gridspace.worker.WorkerNode;
+import org.jspecify.annotations.Nullable;
+
+/** All that a node runs with one set of keys at one address. Changed by the node's thread alone, and looked at by any. */
+final class Station implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(Station.class.getName());
+    private static final long USUAL_RATE = 10 << 20;
+
+    private final Path home;
+    private final @Nullable Membership keys;
+    private final @Nullable Authority authority;
+    private final GridNetwork network;
+    private final Part<TrackerServer> tracker = new Part<>("tracker", TrackerServer::hasEnded);
+    private final Part<Relay> relay = new Part<>("relay");
+    private final Part<SpaceHost> space = new Part<>("space", SpaceHost::isEnding);
+    private final Part<RelayLine> line = new Part<>("line to a relay");
+    private final Part<WorkerNode> worker = new Part<>("worker");
+    private volatile List<TrackerAddress> trackers = List.of();
+    private List<String> groups;
+    private List<Object> told = List.of();
+    private boolean isPaused; // guarded by this
+
+    /**
+     * Nothing runs yet.
+     *
+     * @throws AddressRefused if an address of the plan may not be used
+     */
+    Station(Path home, Plan plan) throws IOException {
+        this.home = home;
+        keys = plan.insecureNetwork() ? null : Keys.ofProcess();
+        authority = keys == null ? null : Authority.of(keys).orElse(null);
+        network = network(plan, address(plan));
+        groups = network.groups();
+        aim(plan);
+    }
+
+    /** Where it would be if it started now. */
+    private String address(Plan plan) throws IOException {
+        String named = plan.host();
+        if (named != null || keys == null && !plan.insecureNetwork()) {
+            return named == null ? GridNetwork.LOOPBACK : named;
+        }
+        Optional<HostPort> joined =
+                keys == null ? Optional.empty() : keys.folder().tracker();
+        if (authority != null) {
+            return joined.map(HostPort::host).filter(OwnAddress::isOuter).orElseGet(() -> OwnAddress.toward(List.of()));
+        }
+        return OwnAddress.toward(Stream.of(
+                        joined.stream(),
+                        plan.trackers().stream().map(at -> new HostPort(at.host(), at.port())),
+                        plan.peers().stream())
+                .flatMap(Function.identity())
+                .toList());
+    }
+
+    /** Whether it has to make way for one at another address. A machine that has lost its network waits for it. */
+    boolean hasMoved(Plan plan) throws IOException {
+        if (plan.host() == null && OwnAddress.isOuter(network.host())) {
+            return false;
+        }
+        String now = address(plan);
+        return !now.equals(network.host()) && (plan.host() != null || OwnAddress.isOuter(now));
+    }
+
+    private int trackerPort(Plan plan) {
+        return Objects.requireNonNullElse(plan.trackerPort(), authority == null ? 0 : TrackerAddress.DEFAULT_PORT);
+    }
+
+    private GridNetwork network(Plan plan, String host) throws IOException {
+        Set<TrackerAddress> all = new LinkedHashSet<>();
+        if (trackerPort(plan) != 0) {
+            all.add(new TrackerAddress(GridNetwork.advertised(host), trackerPort(plan)));
+        }
+        if (keys != null && (authority == null || all.isEmpty())) {
+            all.addAll(TrackerAddress.ofKeys());
+        }
+        all.addAll(plan.trackers());
+        return new GridNetwork(List.copyOf(all), plan.groups(), host, plan.insecureNetwork()).withPeers(plan.peers());
+    }
+
+    /**
+     * Goes on with the plan's trackers, groups and members.
+     *
+     * @throws AddressRefused if one of them may not be used; nothing has changed then
+     */
+    void aim(Plan plan) throws IOException {
+        GridNetwork next = network(plan, network.host());
+        trackers = next.trackers();
+        groups = next.groups();
+        network.gossip().aim(trackers, Set.copyOf(trackers.isEmpty() ? groups : plan.groups()), plan.peers());
+    }
+
+    /** Starts and ends what has to be. */
+    void keep(Plan plan, Orders orders) throws IOException {
+        int port = trackerPort(plan);
+        tracker.keep(port == 0 ? null : List.of(port, groups), () -> startTracker(port));
+        keepSpace(plan.hosting());
+        keepRelays(plan.relaying());
+        tell();
+        Function<GridNetwork, WorkerConfig> wanted = plan.worker();
+        WorkerConfig config = wanted == null || !has(Role.WORKER) ? null : orders.limit(wanted.apply(network));
+        worker.keep(
+                config == null ? null : List.of(config, Node.stamp(config.policy())),
+                () -> WorkerNode.start(Objects.requireNonNull(config), isPaused()));
+        pause(isPaused());
+        tell();
+    }
+
+    private boolean has(Role role) {
+        return keys == null
+                || keys.member().roles().contains(role)
+                || keys.member().roles().contains(Role.ADMIN);
+    }
+
+    private TrackerServer startTracker(int port) throws IOException {
+        if (!has(Role.HOST)) {
+            throw new PolicyDenied("that needs the role host");
+        }
+        int http = port == TrackerAddress.DEFAULT_PORT ? TrackerConfig.DEFAULT_HTTP_PORT : 0;
+        TrackerServer started = TrackerServer.start(
+                new TrackerConfig(network.host(), port, http, null, groups, network.insecureNetwork()), authority);
+        if (authority != null) {
+            authority.servedAt(started.address());
+        }
+        started.introduceTo(trackers, network.insecureNetwork());
+        return started;
+    }
+
+    private void keepSpace(Plan.@Nullable Hosting hosting) {
+        space.keep(has(Role.HOST) ? hosting : null, () -> {
+            Plan.Hosting its = Objects.requireNonNull(hosting);
+            return SpaceHost.start(new SpaceHostConfig(
+                    Objects.requireNonNullElse(its.name(), name()), network, its.port(), 0, false, its.keeping()));
+        });
+    }
+
+    /** Its member's; without keys the machine's, and something of its folder. */
+    String name() {
+        return keys != null
+                ? keys.member().name()
+                : ClientName.machine() + "-"
+                        + HexFormat.of().toHexDigits((short) home.toString().hashCode());
+    }
+
+    private void keepRelays(Plan.Relaying relaying) {
+        boolean isOpen = keys != null && has(Role.HOST) && !network.isLoopback();
+        SpaceHost host = space.running().orElse(null);
+        HostPort named = relaying.named();
+        boolean asks = isOpen
+                && relaying.isUsed()
+                && (named != null || tracker.running().isEmpty());
+        if (host != null && !asks && line.running().isPresent()) {
+            host.reachedAt(place(host));
+        }
+        line.keep(host == null || !asks ? null : List.of(host, String.valueOf(named)), () -> {
+            SpaceHost its = Objects.requireNonNull(host);
+            return RelayLine.open(
+                    place(its), named != null, () -> named == null ? relays() : List.of(named), its::reachedAt);
+        });
+        boolean isReached =
+                tracker.running().isPresent() || host != null && reached().equals(Optional.of(place(host)));
+        long rate = Objects.requireNonNullElse(relaying.rate(), isReached ? USUAL_RATE : 0);
+        relay.keep(isOpen && rate > 0 ? rate : null, () -> Relay.start(network.host(), Relay.USUAL_PORT, rate));
+    }
+
+    private static HostPort place(SpaceHost host) {
+        return new HostPort(host.address().host(), host.address().port());
+    }
+
+    private Optional<HostPort> reached() {
+        return line.running().flatMap(RelayLine::reached);
+    }
+
+    /** At the trackers, and then at the other nodes that have one. */
+    private List<HostPort> relays() {
+        return Stream.concat(
+                        trackers.stream().map(at -> new HostPort(at.host(), Relay.USUAL_PORT)),
+                        network.gossip().members().flatMap(member -> Relay.of(member.info()).stream()))
+                .filter(place -> !place.host().equals(network.advertisedHost()))
+                .distinct()
+                .toList();
+    }
+
+    /** Tells the grid and this machine's programs what has changed. */
+    private void tell() throws IOException {
+        Optional<SpaceHost> host = space.running();
+        String offered = relay.running()
+                .map(open -> HostPort.text(network.advertisedHost(), open.port()))
+                .orElse("");
+        var card = new NodeCard(
+                Stream.concat(trackers.stream(), network.gossip().trackers().stream())
+                        .distinct()
+                        .toList(),
+                groups,
+                network.gossip().place().orElse(null),
+                host.map(its -> its.address().name()).orElse(""),
+                keys == null ? "" : keys.folder().path().toString(),
+                network.insecureNetwork());
+        List<Object> now = List.of(card, offered, host);
+        if (!now.equals(told)) {
+            host.ifPresent(its -> its.tell(Map.of(NodeCard.ATTRIBUTE, name(), Relay.ATTRIBUTE, offered)));
+            card.write(home);
+            told = now;
+        }
+    }
+
+    /** Its worker gives everything back and rests, also one that is only starting; or works again. */
+    synchronized void pause(boolean is) {
+        isPaused = is;
+        worker.running().ifPresent(its -> its.pause(is));
+    }
+
+    private synchronized boolean isPaused() {
+        return isPaused;
+    }
+
+    /** Whether it has no task, and no process of one. */
+    boolean isEmpty() {
+        return worker.running()
+                .map(WorkerNode::stats)
+                .filter(now -> now.inHand() + now.children() > 0)
+                .isEmpty();
+    }
+
+    /** How many tasks have returned here. */
+    long done() {
+        return worker.running().map(its -> its.stats().done()).orElse(0L);
+    }
+
+    /** Where members reach it. */
+    String place() {
+        return network.gossip().place().map(HostPort::toString).orElse(network.advertisedHost());
+    }
+
+    /** Adds how it is. */
+    void describe(Status status) {
+        List<TrackerAddress> answering = network.gossip().trackers();
+        status.add("name", name())
+                .add(
+                        "grid",
+                        keys == null
+                                ? "without keys"
+                                : keys.member().grid() + ", as " + keys.member().rolesText())
+                .add("address", place());
+        answering.forEach(at -> status.add("trackers", at));
+        trackers.stream()
+                .filter(at -> !answering.contains(at))
+                .forEach(at -> status.add("trackers", at + " doesn't answer"));
+        status.add("members", network.gossip().members().count());
+        space.running()
+                .ifPresent(host -> status.add("space", host.address().name())
+                        .add(
+                                "reached",
+                                reached()
+                                        .filter(at -> !at.equals(place(host)))
+                                        .map(at -> "through a relay, at " + at)
+                                        .orElse("at " + place(host))));
+        relay.running()
+                .ifPresent(open -> status.add(
+                        "relay",
+                        (open.hosts().isEmpty() ? "for nobody" : "for " + String.join(", ", open.hosts())) + ", "
+                                + (open.passed() >> 20) + " MiB so far"));
+        worker.running()
+                .ifPresent(
+                        its -> status.add("worker", its.resting().isEmpty() ? "takes tasks" : "rests: " + its.resting())
+                                .add("sandbox", its.sandboxLevel())
+                                .add("missing", String.join("; ", its.missing()))
+                                .add("slots", its.slots())
+                                .add("tasks", its.stats().inHand())
+                                .add("done", its.stats().done()));
+        if (!has(Role.WORKER)) {
+            status.add("worker", "none, as its keys lack the role worker");
+        }
+        Stream.of(tracker, relay, space, line, worker).forEach(part -> status.add("problems", part.problem()));
+    }
+
+    @Override
+    public void close() {
+        try {
+            NodeCard.remove(home);
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "The card stays, and counts for nothing without the claim", e);
+        }
+        Stream.of(worker, line, space, relay, tracker).forEach(Part::close);
+    }
+}

@@ -1,0 +1,51 @@
+package org.gridspace.console.node;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** How a node is, as facts with names; one of the same name goes on the next line. Confined to one thread. */
+final class Status {
+    private final Map<String, String> facts = new LinkedHashMap<>();
+
+    /** Leaves out what is empty. */
+    Status add(String name, Object value) {
+        String text = value.toString().replaceAll("\\p{Cntrl}+", " ").strip();
+        if (!text.isEmpty()) {
+            facts.merge(name, text, (before, more) -> before + "\n" + more);
+        }
+        return this;
+    }
+
+    Map<String, String> facts() {
+        return facts;
+    }
+
+    /** A line for each fact, and an empty one after each node. */
+    static String text(List<Map<String, String>> nodes) {
+        var text = new StringBuilder();
+        for (Map<String, String> node : nodes) {
+            node.forEach((name, value) -> value.lines()
+                    .forEach(line -> text.append(name).append(' ').append(line).append('\n')));
+            text.append('\n');
+        }
+        return text.toString();
+    }
+
+    /** Reads that. */
+    static List<Map<String, String>> parse(String text) {
+        List<Map<String, String>> nodes = new ArrayList<>();
+        var next = new Status();
+        for (String line : text.lines().toList()) {
+            int blank = line.indexOf(' ');
+            if (blank > 0) {
+                next.add(line.substring(0, blank), line.substring(blank + 1));
+            } else {
+                nodes.add(next.facts);
+                next = new Status();
+            }
+        }
+        return nodes;
+    }
+}

@@ -1,0 +1,29 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- A node keeps its life in a file and the four before it. Standard error, and so a service manager's journal, gets what an operator must know. -->
+<Configuration status="ERROR" shutdownHook="disable">
+  <Appenders>
+    <Console name="stderr" target="SYSTEM_ERR">
+      <ThresholdFilter level="${sys:gridspace.log.level:-WARN}"/>
+      <PatternLayout pattern="%d{HH:mm:ss.SSS} %-5p %c{1}: %m%notEmpty{: %throwable{short.message}}%n"/>
+    </Console>
+    <RollingFile name="file" fileName="${sys:gridspace.node.log}" filePattern="${sys:gridspace.node.log.pattern}.%i">
+      <PatternLayout charset="UTF-8" pattern="%d{ISO8601} %-5p %c{1}: %enc{%m}{CRLF}%notEmpty{: %throwable{short.message}}%n"/>
+      <SizeBasedTriggeringPolicy size="${sys:gridspace.node.log.bytes}"/>
+      <DefaultRolloverStrategy max="4" fileIndex="min"/>
+    </RollingFile>
+  </Appenders>
+  <Loggers>
+    <Logger name="org.gridspace" level="${sys:gridspace.log.level:-INFO}"/>
+    <!-- What tasks print is their program's business. -->
+    <Logger name="org.gridspace.tasks" level="${sys:gridspace.log.level:-WARN}"/>
+    <!-- As in log4j2.xml. -->
+    <Logger name="org.apache.ratis" level="${sys:gridspace.raft.log.level:-OFF}"/>
+    <Logger name="org.apache.ratis.server.impl.StateMachineUpdater" level="ERROR"/>
+    <Logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
+    <Logger name="com.sun.jini.thread.TaskManager" level="ERROR"/>
+    <Root level="WARN">
+      <AppenderRef ref="stderr"/>
+      <AppenderRef ref="file"/>
+    </Root>
+  </Loggers>
+</Configuration>

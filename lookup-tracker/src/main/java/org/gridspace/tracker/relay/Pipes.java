@@ -1,0 +1,102 @@
+package org.gridspace.tracker.relay;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.Socket;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.gridspace.keys.DoorSocket;
+
+/** Passes bytes on between pairs of sockets, within one rate for all of them. Thread-safe. */
+final class Pipes implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(Pipes.class.getName());
+    private static final int CHUNK = 16_384;
+    private static final long STACK_BYTES = 256 << 10;
+    private static final long LAST_BYTES_SECONDS = 30;
+
+    private final long bytesPerSecond;
+    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final AtomicLong passed = new AtomicLong();
+    private long freeNanos = System.nanoTime(); // guarded by this
+    private volatile boolean isClosed;
+
+    /** @param bytesPerSecond both directions together */
+    Pipes(long bytesPerSecond) {
+        this.bytesPerSecond = bytesPerSecond;
+    }
+
+    /** Runs a task on a thread of its own. */
+    static Thread start(Runnable task) {
+        var thread = new Thread(null, task, "gridspace-relay", STACK_BYTES);
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+
+    /** Returns when both directions have ended, with both sockets closed. */
+    void join(Socket one, Socket other) throws InterruptedException {
+        open.addAll(List.of(one, other));
+        try {
+            if (!isClosed) {
+                Thread back = start(() -> pass(other, one));
+                pass(one, other);
+                back.join();
+            }
+        } finally {
+            for (Socket socket : List.of(one, other)) {
+                open.remove(socket);
+                DoorSocket.drop(socket);
+            }
+        }
+    }
+
+    private void pass(Socket from, Socket to) {
+        try {
+            from.setSoTimeout(0);
+            from.setKeepAlive(true);
+            to.setTcpNoDelay(true);
+            byte[] bytes = new byte[CHUNK];
+            InputStream in = from.getInputStream();
+            for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+                for (long due = turn(count); due - System.nanoTime() > 0; ) {
+                    LockSupport.parkNanos(due - System.nanoTime());
+                }
+                to.getOutputStream().write(bytes, 0, count);
+                passed.addAndGet(count);
+            }
+            to.shutdownOutput();
+            CompletableFuture.delayedExecutor(LAST_BYTES_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                    .execute(() -> DoorSocket.drop(to));
+        } catch (IOException e) {
+            LOG.log(Level.TRACE, "A connection has broken", e);
+            DoorSocket.drop(from);
+            DoorSocket.drop(to);
+        }
+    }
+
+    /** When so many bytes may go: connections take turns, and a tenth of a second that wasn't used may be made up for. */
+    private synchronized long turn(int bytes) {
+        long earliest = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(100);
+        freeNanos =
+                (freeNanos - earliest < 0 ? earliest : freeNanos) + TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond;
+        return freeNanos;
+    }
+
+    /** Bytes so far. */
+    long passed() {
+        return passed.get();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        open.forEach(DoorSocket::drop);
+    }
+}

@@ -1,0 +1,171 @@
+package org.gridspace.tracker.relay;
+
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.DoorSocket;
+import org.gridspace.keys.GridSockets;
+import org.gridspace.keys.MemberSocket;
+import org.gridspace.vocabulary.HostPort;
+import org.jspecify.annotations.Nullable;
+
+/** A host's line to a relay, made again whenever it breaks. It ends by itself when a relay finds that none is needed. Thread-safe; one thread, and two for each client. */
+public final class RelayLine implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(RelayLine.class.getName());
+    private static final int CONNECT_MILLIS = 2_000;
+    private static final long LONGEST_PAUSE_SECONDS = 16;
+
+    private final HostPort own;
+    private final boolean isNeeded;
+    private final Supplier<List<HostPort>> relays;
+    private final Consumer<HostPort> reachedAt;
+    private final Pipes pipes = new Pipes(Long.MAX_VALUE);
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile @Nullable Socket line;
+    private volatile @Nullable HostPort reached;
+    private int lastPort; // confined to the thread
+
+    private RelayLine(HostPort own, boolean isNeeded, Supplier<List<HostPort>> relays, Consumer<HostPort> reachedAt) {
+        this.own = own;
+        this.isNeeded = isNeeded;
+        this.relays = relays;
+        this.reachedAt = reachedAt;
+    }
+
+    /**
+     * Begins to ask.
+     *
+     * @param own where the host listens
+     * @param isNeeded whether to take a port even if the relay can reach that
+     * @param relays whom to ask, in that order
+     * @param reachedAt hears where others reach the host: at a relay, or at its own address
+     */
+    public static RelayLine open(
+            HostPort own, boolean isNeeded, Supplier<List<HostPort>> relays, Consumer<HostPort> reachedAt) {
+        var line = new RelayLine(own, isNeeded, relays, reachedAt);
+        Pipes.start(line::run);
+        return line;
+    }
+
+    /** Where others reach the host; empty while no relay answers. */
+    public Optional<HostPort> reached() {
+        return Optional.ofNullable(reached);
+    }
+
+    private void run() {
+        try {
+            long pause = 0;
+            while (!own.equals(reached) && !closed.await(pause, TimeUnit.SECONDS)) {
+                boolean hasAnswered = relays.get().stream().anyMatch(this::use);
+                pause = hasAnswered ? 1 : Math.min(Math.max(1, 2 * pause), LONGEST_PAUSE_SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** For as long as it serves; answers whether it has. */
+    private boolean use(HostPort relay) {
+        try (Socket socket = new GridSockets().createSocket()) {
+            line = socket;
+            if (closed.getCount() == 0) {
+                return true;
+            }
+            socket.connect(new InetSocketAddress(relay.host(), relay.port()), CONNECT_MILLIS);
+            socket.setSoTimeout(MemberSocket.HANDSHAKE_MILLIS);
+            var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+            out.writeInt(Relay.MAGIC);
+            out.writeUTF(isNeeded ? "" : InetAddress.getByName(own.host()).getHostAddress());
+            out.writeShort(own.port());
+            out.writeShort(lastPort);
+            out.flush();
+            int port = new DataInputStream(socket.getInputStream()).readUnsignedShort();
+            HostPort place = port == 0 ? own : new HostPort(relay.host(), port);
+            reached = place;
+            reachedAt.accept(place);
+            if (port != 0) {
+                lastPort = port;
+                LOG.log(Level.INFO, "Others reach this host through a relay, at " + place);
+                serve(socket, place);
+            }
+            return true;
+        } catch (IOException | PolicyDenied e) {
+            boolean hasServed = reached != null;
+            reached = null;
+            LOG.log(
+                    hasServed && closed.getCount() > 0 ? Level.WARNING : Level.DEBUG,
+                    "No line to the relay at " + relay + ": " + e);
+            return hasServed;
+        }
+    }
+
+    /** Says that it's there whenever it has heard nothing for a while, which also keeps a router from forgetting the line. */
+    private void serve(Socket socket, HostPort place) throws IOException {
+        var in = new DataInputStream(socket.getInputStream());
+        socket.setSoTimeout(Relay.PING_MILLIS);
+        long askedNanos = System.nanoTime();
+        boolean isAsking = false;
+        while (true) {
+            try {
+                var ticket = new UUID(in.readLong(), in.readLong());
+                isAsking = false;
+                if (!ticket.equals(LentPort.PING)) {
+                    Pipes.start(() -> fetch(place, ticket));
+                }
+            } catch (SocketTimeoutException e) {
+                if (isAsking) {
+                    throw e;
+                }
+            }
+            if (System.nanoTime() - askedNanos >= TimeUnit.MILLISECONDS.toNanos(Relay.PING_MILLIS)) {
+                socket.getOutputStream().write(0);
+                askedNanos = System.nanoTime();
+                isAsking = true;
+            }
+        }
+    }
+
+    private void fetch(HostPort place, UUID ticket) {
+        try (var outer = new Socket();
+                var inner = new Socket()) {
+            inner.connect(new InetSocketAddress(own.host(), own.port()), CONNECT_MILLIS);
+            outer.connect(new InetSocketAddress(place.host(), place.port()), MemberSocket.HANDSHAKE_MILLIS);
+            outer.getOutputStream()
+                    .write(ByteBuffer.allocate(1 + 2 * Long.BYTES)
+                            .put((byte) LentPort.FETCH)
+                            .put(LentPort.bytes(ticket))
+                            .array());
+            pipes.join(outer, inner);
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "A client wasn't fetched from the relay", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        Socket open = line;
+        if (open != null) {
+            DoorSocket.drop(open);
+        }
+        pipes.close();
+    }
+}

@@ -1,0 +1,118 @@
+# A tracker, three hosts that keep the space `jobs`, and workers; all with keys. See docs/running-a-grid.md.
+#   ./keys.sh tracker-0.gridspace && kubectl create secret generic gridspace-keys --from-file keys && kubectl apply -f kubernetes.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: gridspace
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true # a member binds to its own name
+  selector: {gridspace: reached}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: tracker
+spec:
+  serviceName: gridspace
+  replicas: 1
+  selector:
+    matchLabels: {app: gridspace-tracker}
+  template:
+    metadata:
+      labels: {app: gridspace-tracker, gridspace: reached}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext: {runAsNonRoot: true, fsGroup: 4160, seccompProfile: {type: RuntimeDefault}}
+      containers:
+        - name: tracker
+          image: gridspace:latest
+          imagePullPolicy: IfNotPresent
+          args: [tracker, --host, tracker-0.gridspace]
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          readinessProbe: {tcpSocket: {port: 4160}}
+          resources: {requests: {memory: 256Mi}}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/gridspace}
+            - {name: keys, mountPath: /run/secrets/keys.tar, subPath: tracker.tar, readOnly: true}
+      volumes:
+        - {name: keys, secret: {secretName: gridspace-keys}}
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: host
+spec:
+  serviceName: gridspace
+  replicas: 3
+  podManagementPolicy: Parallel # a replicated space waits for a majority
+  selector:
+    matchLabels: {app: gridspace-host}
+  template:
+    metadata:
+      labels: {app: gridspace-host, gridspace: reached}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext: {runAsNonRoot: true, fsGroup: 4160, seccompProfile: {type: RuntimeDefault}}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: {matchLabels: {app: gridspace-host}}
+      containers:
+        - name: host
+          image: gridspace:latest
+          imagePullPolicy: IfNotPresent
+          env:
+            - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+          command:
+            - sh
+            - -c
+            - |
+              if [ "$POD" = host-0 ]; then set -- jobs --replicas 3; else set -- "$POD"; fi
+              exec /entrypoint space "$@" --host "$POD.gridspace" --data /var/lib/gridspace/space
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          resources: {requests: {memory: 1Gi}}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/gridspace}
+            - {name: keys, mountPath: /run/secrets/keys.tar, subPathExpr: $(POD).tar, readOnly: true}
+      volumes:
+        - {name: keys, secret: {secretName: gridspace-keys}}
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: worker
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: gridspace-worker}
+  template:
+    metadata:
+      labels: {app: gridspace-worker}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      # The sandbox makes namespaces, which the usual profiles forbid. With them a worker takes its owner's tasks only.
+      securityContext: {runAsNonRoot: true, seccompProfile: {type: Unconfined}, appArmorProfile: {type: Unconfined}}
+      containers:
+        - name: worker
+          image: gridspace:latest
+          imagePullPolicy: IfNotPresent
+          args: [worker]
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          resources:
+            requests: {cpu: "1", memory: 2Gi}
+            limits: {cpu: "2", memory: 6Gi}
+          volumeMounts:
+            - {name: keys, mountPath: /run/secrets/keys.tar, subPath: workers.tar, readOnly: true}
+      volumes:
+        - {name: keys, secret: {secretName: gridspace-keys}}

@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# deb.sh [FOLDER]: makes the Debian package of this checkout, in FOLDER or in console/target, and prints its name. It needs dpkg-deb, and not root.
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+root=$(dirname "$here")
+dist=$root/console/target/dist
+out=${1:-$root/console/target}
+# Whoever has just built it says so.
+[ -n "${GRIDSPACE_BUILT:-}" ] || "$root/gridspace" --version > /dev/null
+
+# A later commit makes a later version; a snapshot comes before its release.
+release=$(basename "$dist"/lib/gridspace-console-[0-9]*.jar .jar)
+release=${release#gridspace-console-}
+moment=$(git -C "$root" log -1 --format=%ct 2> /dev/null || date +%s)
+version=${GRIDSPACE_DEB_VERSION:-${release/-SNAPSHOT/"~$(date -u -d "@$moment" +%Y%m%d%H%M%S)"}}
+
+umask 022
+stage=$(mktemp -d)
+trap 'rm -rf "$stage"' EXIT
+share=$stage/usr/share/gridspace
+doc=$stage/usr/share/doc/gridspace
+install -D "$root/gridspace" "$share/bin/gridspace"
+install -D "$here/debian/gridspace" "$stage/usr/bin/gridspace"
+cp -a "$dist"/{lib,codebase,peers,policy,runtime-image,tools} "$share/"
+install -D -m 644 "$here/debian/node.conf" "$stage/etc/gridspace/node.conf"
+install -D -m 644 "$here/debian/gridspace.service" "$stage/lib/systemd/system/gridspace.service"
+install -D -m 644 "$here/debian/user.service" "$stage/usr/lib/systemd/user/gridspace.service"
+mkdir -p "$doc"
+cp -r "$root/README.md" "$root/docs" "$doc/"
+cat "$root/NOTICE" - <<< $'\nThe Apache License 2.0 is in /usr/share/common-licenses/Apache-2.0.' > "$doc/copyright"
+chmod -R u=rwX,go=rX "$stage"
+
+kilobytes=$(du -sk "$stage" | cut -f 1)
+install -D -t "$stage/DEBIAN" "$here"/debian/{postinst,prerm,postrm}
+sed "s/@VERSION@/$version/; s/@KILOBYTES@/$kilobytes/" "$here/debian/control" > "$stage/DEBIAN/control"
+echo /etc/gridspace/node.conf > "$stage/DEBIAN/conffiles"
+(cd "$stage" && find lib usr -type f -print0 | sort -z | xargs -0 md5sum > DEBIAN/md5sums)
+
+mkdir -p "$out"
+# Most of it is jars, which are packed already.
+dpkg-deb --root-owner-group -Zgzip -z1 --build "$stage" "$out/gridspace_${version}_all.deb" > /dev/null
+echo "$out/gridspace_${version}_all.deb"
