@@ -57,6 +57,8 @@
     <jboss-logging.version>3.5.3.Final</jboss-logging.version>
     <fastutil.version>8.5.18</fastutil.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jimfs.version>1.3.1</jimfs.version>
+    <lucene.version>9.12.3</lucene.version>
     <jackson.version>2.22.4</jackson.version>
     <jcodec.version>0.2.5</jcodec.version>
     <jspecify.version>1.0.1</jspecify.version>

@@ -2,6 +2,7 @@ package org.gridspace.child;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.security.CodeSource;
 import java.util.Enumeration;
 import java.util.zip.ZipEntry;
@@ -18,7 +19,16 @@ final class CodecClasses {
 
     /** Where it is. */
     static File jar(CodeSource own) {
-        return new File(new File(own.getLocation().getPath()).getParentFile(), JAR);
+        return new File(place(own).getParentFile(), JAR);
+    }
+
+    /** The file that classes come from, whatever its name has that a URL escapes. */
+    static File place(CodeSource source) {
+        try {
+            return new File(source.getLocation().toURI().getPath());
+        } catch (URISyntaxException e) {
+            return new File(source.getLocation().getPath());
+        }
     }
 
     /**

@@ -112,7 +112,7 @@ final class RuntimePolicy extends Policy {
         }
         if (codec == null
                 && source.getLocation().getProtocol().equals("file")
-                && source.getLocation().getPath().equals(codecPlace)) {
+                && CodecClasses.place(source).getPath().equals(codecPlace)) {
             codec = source;
             return true;
         }

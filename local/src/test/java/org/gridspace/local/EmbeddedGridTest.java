@@ -117,19 +117,6 @@ class EmbeddedGridTest {
     }
 
     @Test
-    void local_onAnotherSystem_saysWhatToUseInstead() {
-        String system = System.setProperty("os.name", "Windows 11");
-        try {
-            assertThatThrownBy(() -> Grid.local(1))
-                    .isInstanceOf(GridUnavailable.class)
-                    .hasMessageContaining("this is Windows 11")
-                    .hasMessageContaining("Grid.inProcess()");
-        } finally {
-            System.setProperty("os.name", system);
-        }
-    }
-
-    @Test
     void classPath_ofAWorker_hasNothingOfTheUser() throws Exception {
         String path = WorkerClassPath.find(new JarCopies());
         assertThat(path).contains("gridspace-worker", "gridspace-client", "gridspace-river", "commons-pool2");

@@ -81,7 +81,7 @@ final class PathRules {
             if (absent == null || !absent.contains(rule.path())) {
                 checkKind(entry, rule, real);
             }
-        } else if (!rule.path().toString().equals(PolicyFile.SCRATCH) || rule.extent() == Extent.CHILDREN) {
+        } else if (!rule.path().equals(Path.of(PolicyFile.SCRATCH)) || rule.extent() == Extent.CHILDREN) {
             throw problem(entry, "scratch space is granted as a whole: \"${gridspace.scratch}/-\"");
         }
         return rule;
@@ -125,7 +125,8 @@ final class PathRules {
         }
         try {
             Path path = Path.of(trimmed);
-            if (!path.isAbsolute() || !path.normalize().equals(path)) {
+            if (!(path.isAbsolute() || path.startsWith(PolicyFile.SCRATCH))
+                    || !path.normalize().equals(path)) {
                 throw problem(entry, "'" + target + "' must be an absolute path without '..'");
             }
             return path;

@@ -188,7 +188,7 @@ final class PolicyCompiler {
 
     private void file(WrittenPermission entry) throws PolicyProblem {
         PathRules.Rule rule = pathRules.check(entry);
-        if (rule.path().toString().equals(PolicyFile.SCRATCH)) {
+        if (rule.path().equals(Path.of(PolicyFile.SCRATCH))) {
             scratch = true;
         } else {
             paths.add(rule);

@@ -148,7 +148,7 @@ final class InputCache {
 
     private static long usableBytes(Path folder) {
         try {
-            return Files.getFileStore(folder).getUsableSpace();
+            return Os.usableBytes(folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -26,6 +26,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.child.ChildMain;
 import org.gridspace.codec.EntryCodec;
+import org.gridspace.disk.Os;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.task.GridCallable;
 import org.gridspace.travel.TaskParts;
@@ -174,7 +175,7 @@ final class ChildClasses {
         }
         try (Stream<Path> files = Files.walk(start)) {
             for (Path file : files.filter(f -> f.toString().endsWith(SUFFIX)).toList()) {
-                String name = root.relativize(file).toString();
+                String name = Os.nameIn(root, file);
                 if (!name.endsWith("package-info.class")) {
                     classes.put(name, Files.readAllBytes(file));
                 }

@@ -17,6 +17,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.client.piece.FolderStream;
+import org.gridspace.disk.Os;
 import org.gridspace.travel.Secrets;
 
 /** A jar or folder of the program's own, divided: what any worker may have, and what looks like a secret. No state. */
@@ -31,11 +32,11 @@ final class OpenPart {
         if (Files.isDirectory(place)) {
             List<Path> files;
             try (Stream<Path> all = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
-                files = all.filter(file -> Secrets.isFile(file.toString()) && Files.isRegularFile(file))
+                files = all.filter(file -> Secrets.isFile(Os.nameIn(place, file)) && Files.isRegularFile(file))
                         .toList();
             }
             for (Path file : files) {
-                found.put(place.relativize(file).toString(), Files.readAllBytes(file));
+                found.put(Os.nameIn(place, file), Files.readAllBytes(file));
             }
             return found;
         }
@@ -61,7 +62,7 @@ final class OpenPart {
                 files = all.skip(1).filter(FolderStream::hasContent).sorted().toList();
             }
             for (Path file : files) {
-                String name = place.relativize(file).toString();
+                String name = Os.nameIn(place, file);
                 boolean isFolder = Files.isDirectory(file);
                 if (isFolder || !Secrets.isFile(name)) {
                     begin(jar, isFolder ? name + "/" : name);

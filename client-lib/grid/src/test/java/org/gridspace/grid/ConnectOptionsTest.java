@@ -9,7 +9,7 @@ import org.gridspace.discovery.TrackerAddress;
 import org.junit.jupiter.api.Test;
 
 class ConnectOptionsTest {
-    private static final TrackerAddress AWAY = new TrackerAddress("192.0.2.1", 4160);
+    private static final GridAddress AWAY = new GridAddress("192.0.2.1", 4160, null, false);
 
     @Test
     void connect_toAnotherMachine_saysWhatAProgramHasToSay() {
@@ -25,7 +25,7 @@ class ConnectOptionsTest {
         GridNetwork network =
                 ConnectOptions.builder().insecureNetwork(true).build().network(AWAY);
 
-        assertThat(network.trackers()).containsExactly(AWAY);
+        assertThat(network.trackers()).containsExactly(new TrackerAddress(AWAY.host(), AWAY.port()));
         assertThat(network.host()).isEqualTo(GridNetwork.LOOPBACK);
     }
 

@@ -42,6 +42,16 @@ public final class Os {
         return home.resolve("bin").resolve(isWindows() ? "java.exe" : "java");
     }
 
+    /** The way from a folder to a file in it, with slashes: as jars and other machines have it. */
+    public static String nameIn(Path folder, Path file) {
+        return folder.relativize(file).toString().replace(folder.getFileSystem().getSeparator(), "/");
+    }
+
+    /** How much more the disk of a folder could hold. Java's file stores need {@code /proc} on Linux. */
+    public static long usableBytes(Path folder) throws IOException {
+        return name().equals("Linux") && !isLinux() ? folder.toFile().getUsableSpace() : Files.getFileStore(folder).getUsableSpace();
+    }
+
     /** Whether files at that place have owner, group and others. Elsewhere they inherit who may use them, and a user's home is private. */
     public static boolean hasModes(Path place) {
         return place.getFileSystem().supportedFileAttributeViews().contains("posix");

@@ -21,7 +21,7 @@ final class SourceObject extends SimpleJavaFileObject {
 
     /** The program's first one, under a name that its public class may have: Java's own launcher doesn't mind what the file is called either. */
     static SourceObject first(SourceFile source, String name) {
-        return new SourceObject(Path.of("/", name), source.file(), null, source.text());
+        return new SourceObject(Path.of("/").resolve(name), source.file(), null, source.text());
     }
 
     /** Another one, which has the class that it's called after. It's read when it's needed. */

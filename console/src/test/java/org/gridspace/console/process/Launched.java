@@ -1,6 +1,7 @@
 package org.gridspace.console.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.BufferedReader;
 import java.io.File;
@@ -88,9 +89,21 @@ final class Launched implements AutoCloseable {
 
     /** A program of these tests as that member. */
     static Launched programAs(Path keys, Class<?> main, String... args) {
-        List<String> command = command(List.of("-Dgridspace.keys=" + keys), WITH_TESTS, args);
+        return program(keys.getParent(), List.of("-Dgridspace.keys=" + keys), main, args);
+    }
+
+    /** A program of these tests in a folder. */
+    static Launched program(Path folder, List<String> jvmOptions, Class<?> main, String... args) {
+        List<String> command = command(jvmOptions, WITH_TESTS, args);
         command.set(command.indexOf(MAIN), main.getName());
-        return start(keys.getParent(), command, args);
+        return start(folder, command, args);
+    }
+
+    /** Shell commands, behind the words that lead to their machine. */
+    static Launched shell(List<String> machine, String script) {
+        var command = new ArrayList<>(machine);
+        command.addAll(List.of("sh", "-c", script));
+        return start(Path.of("").toAbsolutePath(), command, script);
     }
 
     /** On a machine that has this name for its loopback address; for root. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Machines of a test's own, each a network namespace that a process holds; for root. The first one is the switch that the others are plugged into. */
 final class Machines implements AutoCloseable {
@@ -13,11 +14,40 @@ final class Machines implements AutoCloseable {
 
     /** One more, with no network yet; answers the words that run a command there. */
     List<String> add() throws IOException {
-        Process holder =
-                new ProcessBuilder("unshare", "--net", "sh", "-c", "ip link set lo up && echo && exec cat").start();
+        return add(":", "sh");
+    }
+
+    /** The same with mounts of its own, which shell commands make; the word is their {@code $0}. */
+    List<String> add(String mounting, String word) throws IOException {
+        Process holder = new ProcessBuilder(
+                        "unshare",
+                        "--net",
+                        "--mount",
+                        "sh",
+                        "-ec",
+                        mounting + "\nip link set lo up; echo; exec cat",
+                        word)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         holders.add(holder);
         assertThat(holder.getInputStream().read()).isEqualTo('\n');
-        return List.of("nsenter", "--net", "--target", Long.toString(holder.pid()));
+        List<String> mounts = mounting.equals(":") ? List.of() : List.of("--mount");
+        return Stream.of(List.of("nsenter", "--net"), mounts, List.of("--target", Long.toString(holder.pid())))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Puts a machine behind one that translates its address. */
+    static void hide(List<String> router, List<String> behind) throws IOException, InterruptedException {
+        bridge(router, "home", "192.168.7.1");
+        plug(router, "home", behind, "192.168.7.2");
+        on(router, """
+                echo 1 > /proc/sys/net/ipv4/ip_forward
+                nft add table nat
+                nft 'add chain nat out { type nat hook postrouting priority 100; }'
+                nft add rule nat out oifname eth0 masquerade
+                """);
+        on(behind, "ip route add default via 192.168.7.1");
     }
 
     /** Runs shell commands on one. */

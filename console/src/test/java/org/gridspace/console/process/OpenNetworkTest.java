@@ -60,15 +60,7 @@ class OpenNetworkTest {
         Machines.bridge(first, "lan", "10.0.0.1");
         Machines.plug(first, "lan", second, "10.0.0.2");
         Machines.plug(first, "lan", third, "10.0.0.3");
-        Machines.bridge(third, "home", "192.168.7.1");
-        Machines.plug(third, "home", behind, "192.168.7.2");
-        Machines.on(third, """
-                echo 1 > /proc/sys/net/ipv4/ip_forward
-                nft add table nat
-                nft 'add chain nat out { type nat hook postrouting priority 100; }'
-                nft add rule nat out oifname eth0 masquerade
-                """);
-        Machines.on(behind, "ip route add default via 192.168.7.1");
+        Machines.hide(third, behind);
         machineOf.putAll(Map.of(
                 "admin", first, "box", second, "attic", third, "ada", behind, "spare", third, "shed", second, "nobody",
                 behind));

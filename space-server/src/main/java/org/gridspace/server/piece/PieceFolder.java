@@ -1,4 +1,5 @@
 package org.gridspace.server.piece;
+import org.gridspace.disk.Os;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,7 +46,7 @@ final class PieceFolder implements AutoCloseable {
     /** How much more the disk could hold. */
     long freeBytes() {
         try {
-            return Files.getFileStore(path).getUsableSpace();
+            return Os.usableBytes(path);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

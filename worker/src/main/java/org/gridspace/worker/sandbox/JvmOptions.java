@@ -1,11 +1,13 @@
 package org.gridspace.worker.sandbox;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.child.protocol.ChildSettings;
 import org.gridspace.child.protocol.ChildSettings.Guard;
+import org.gridspace.disk.Os;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
 
@@ -36,7 +38,8 @@ final class JvmOptions {
                 "-XX:+DisplayVMOutputToStderr",
                 "-Xlog:disable",
                 "-Xlog:all=error:stderr"));
-        if (image.archived()) {
+        boolean isAtHome = start(profile, image).equals(image.home());
+        if (image.archived() && isAtHome) {
             options.add("-XX:SharedArchiveFile=" + SandboxImage.ARCHIVE);
             if (level.isolated()) { // at an address of chance each child would copy all of it, 14 MB and 40 ms
                 options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
@@ -44,7 +47,7 @@ final class JvmOptions {
         }
         options.addAll(network.jvmOptions(level));
         options.addAll(guard(level.guard(profile), java));
-        if (profile.directory() != null) {
+        if (profile.directory() != null && isAtHome) {
             options.add("-D" + ChildSettings.DIRECTORY + "=" + profile.directory());
         }
         options.addAll(List.of(
@@ -55,8 +58,17 @@ final class JvmOptions {
                 "-Djava.awt.headless=true",
                 "-Djava.util.logging.SimpleFormatter.format=" + LOG_LINE,
                 "-cp",
-                image.classPath()));
+                isAtHome ? image.classPath() : image.childJar() + File.pathSeparator + image.codecJar()));
         return options;
+    }
+
+    /**
+     * Where a child is started: the image's directory, as its archive names the jars as seen from there. Only on Linux can it go on to where its tasks are to run;
+     * elsewhere it starts there, without the archive.
+     */
+    static Path start(SandboxProfile profile, SandboxImage image) {
+        Path tasks = profile.directory();
+        return tasks == null || Os.isLinux() ? image.home() : tasks;
     }
 
     /** Java's own layer, or what lets programs do without words of warning what they did before. */

@@ -29,7 +29,7 @@ final class LaunchPlan {
     private static final int SHARED_USER = 65_534;
 
     private final KernelLimits limits;
-    private final SandboxImage image;
+    private final Path directory;
     private final SandboxLevel level;
     private final boolean stepsDown;
     private final List<String> namespaces;
@@ -48,7 +48,7 @@ final class LaunchPlan {
             List<String> namespaces)
             throws IOException {
         this.limits = new KernelLimits(profile);
-        this.image = image;
+        this.directory = JvmOptions.start(profile, image);
         this.level = level;
         this.java = image.feature();
         this.program = Os.java(level.isolated() ? Walls.seen(image.jdk()) : image.jdk());
@@ -127,9 +127,9 @@ final class LaunchPlan {
         return java;
     }
 
-    /** Where a child is started: the image's directory, as its class path and archive are named as seen from there. */
+    /** Where a child is started. */
     Path directory() {
-        return image.home();
+        return directory;
     }
 
     /**

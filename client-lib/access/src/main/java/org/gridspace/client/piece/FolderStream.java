@@ -17,6 +17,7 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import org.gridspace.disk.Os;
 
 /** A folder as one stream: a zip archive that packs nothing, with the same bytes for the same files. Links are followed; times and rights don't travel. Static functions. */
 public final class FolderStream {
@@ -51,9 +52,7 @@ public final class FolderStream {
         zip.setLevel(Deflater.NO_COMPRESSION);
         for (Path file : all) {
             requireFlat(file.getNameCount() - folder.getNameCount());
-            String name = folder.relativize(file)
-                    .toString()
-                    .replace(folder.getFileSystem().getSeparator(), "/");
+            String name = Os.nameIn(folder, file);
             boolean isFolder = Files.isDirectory(file);
             ZipEntry entry = new ZipEntry(isFolder ? name + "/" : name);
             entry.setTimeLocal(SAME_TIME);

@@ -1,0 +1,117 @@
+package org.gridspace.tracker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.discovery.GridDiscovery;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.TrackerAddress;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Members of one process here, but each with a network of its own. */
+class GossipTest {
+    private static final Duration LONG = Duration.ofMinutes(2);
+
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final List<String> groups = List.of(Members.ownGroup());
+
+    @AfterEach
+    void close() throws Exception {
+        while (!open.isEmpty()) {
+            open.pop().close();
+        }
+    }
+
+    private <T extends AutoCloseable> T kept(T closeable) {
+        open.push(closeable);
+        return closeable;
+    }
+
+    private TrackerServer tracker() throws IOException {
+        return kept(TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, groups, false)));
+    }
+
+    private GridNetwork network(TrackerAddress... trackers) {
+        return new GridNetwork(List.of(trackers), groups, GridNetwork.LOOPBACK, false).withPeers(List.of());
+    }
+
+    private GridDiscovery worker(String name, GridNetwork network) throws InterruptedException {
+        GridDiscovery discovery = kept(GridDiscovery.open(network));
+        var info = new MemberInfo(MemberInfo.WORKER, name, UUID.randomUUID(), "127.0.0.1:1", Map.of());
+        assertThat(kept(discovery.join(info, name)).awaitRegistered(LONG)).isTrue();
+        return discovery;
+    }
+
+    private void space(String name, GridNetwork network) throws InterruptedException {
+        assertThat(kept(Members.space(name, 1, network)).awaitRegistered(LONG)).isTrue();
+    }
+
+    private static List<String> names(GridDiscovery discovery) {
+        return discovery.members().stream().map(member -> member.info().name()).toList();
+    }
+
+    @Test
+    void members_withTheTrackerDead_findNewOnesAndAreFoundByThem() throws Exception {
+        TrackerServer tracker = tracker();
+        TrackerAddress dead = tracker.address();
+        GridNetwork first = network(dead);
+        GridDiscovery worker = worker("old", first);
+        Set<String> told = ConcurrentHashMap.newKeySet();
+        kept(worker.onSpaces(
+                spaces -> spaces.forEach(space -> told.add(space.address().name()))));
+        tracker.close();
+
+        space("by memory", network(dead));
+        GridDiscovery stranger =
+                worker("by name", GridNetwork.around(first.gossip().place().orElseThrow(), false));
+
+        await().atMost(LONG).until(() -> told.contains("by memory"));
+        await().atMost(LONG).until(() -> names(stranger).equals(List.of("by memory", "by name", "old")));
+    }
+
+    @Test
+    void member_givenOneTracker_learnsOfThoseOfOthersAndOfOneThatIntroducesItself() throws Exception {
+        TrackerAddress first = tracker().address();
+        TrackerAddress second = tracker().address();
+        TrackerServer third = tracker();
+        space("both", network(first, second));
+        third.introduceTo(List.of(first), false);
+        GridDiscovery worker = worker("one", network(first));
+
+        for (TrackerAddress further : List.of(second, third.address())) {
+            GridDiscovery there = kept(GridDiscovery.open(GridNetwork.loopback(further)));
+            await().atMost(LONG)
+                    .until(() -> names(worker).contains("one") && names(there).contains("one"));
+        }
+    }
+
+    @Test
+    void worker_ofTwoGrids_doesNotMakeThemOne() throws Exception {
+        TrackerAddress ours = tracker().address();
+        TrackerAddress theirs = tracker().address();
+        TrackerAddress spare = tracker().address();
+        space("ours", network(ours));
+        space("theirs", network(theirs));
+        worker("for all", network(ours, theirs, spare));
+        GridNetwork network = network(ours);
+        GridDiscovery program = kept(GridDiscovery.open(network));
+
+        await().atMost(LONG)
+                .until(() -> names(program).contains("ours")
+                        && network.gossip().trackers().contains(spare));
+        await().atMost(LONG)
+                .during(Duration.ofSeconds(1))
+                .until(() -> !names(program).contains("theirs"));
+    }
+}
