@@ -14,7 +14,7 @@ deb=$("$here/deb.sh" "$stage")
 # shellcheck disable=SC2016 # $1 is the hook's
 mmdebstrap --quiet --variant=essential --include=openjdk-17-jre-headless,bubblewrap,adduser \
   --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/man/*/*' \
-  --customize-hook='chroot "$1" adduser --quiet --system --group --uid 4160 --home /var/lib/gridspace --no-create-home gridspace' \
+  --customize-hook='chroot "$1" adduser --quiet --system --group --uid 416 --home /var/lib/gridspace --no-create-home gridspace' \
   --customize-hook="upload $(printf %q "$deb") /gridspace.deb" \
   --customize-hook='chroot "$1" sh -ec "dpkg -i /gridspace.deb > /dev/null; rm -f /gridspace.deb /etc/hostname /etc/resolv.conf /etc/apt/sources.list"' \
   --customize-hook="upload $(printf %q "$here/containers/entrypoint") /entrypoint" \
@@ -38,7 +38,7 @@ described() { printf '"mediaType":"application/vnd.oci.image.%s","digest":"sha25
 layer=$(gzip -n < "$stage/layer.tar" | blob)
 config=$(blob << END
 {"architecture":"$(dpkg --print-architecture)","os":"linux","created":"$(date -u +%FT%TZ)",
- "config":{"User":"4160:4160","Entrypoint":["/entrypoint"],"Cmd":["node"],"WorkingDir":"/var/lib/gridspace",
+ "config":{"User":"416:416","Entrypoint":["/entrypoint"],"Cmd":["node"],"WorkingDir":"/var/lib/gridspace",
   "Env":["PATH=/usr/bin:/usr/sbin","LC_ALL=C.UTF-8","HOME=/var/lib/gridspace","GRIDSPACE_DIR=/var/lib/gridspace"]},
  "rootfs":{"type":"layers","diff_ids":["sha256:$(digest < "$stage/layer.tar")"]}}
 END

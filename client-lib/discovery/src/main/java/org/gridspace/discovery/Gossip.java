@@ -253,6 +253,11 @@ public final class Gossip {
         return isAlone && now() - toldMillis < GridMember.LEASE_MILLIS;
     }
 
+    /** Whether it's news that no tracker answers by multicast: a node needs none. */
+    boolean missesTrackers() {
+        return aim == null && !stands();
+    }
+
     /** What the trackers have said, and those who reach none of them; or, if none has answered, what members say. */
     TrackerCalls.Look complete(TrackerCalls.Look look, Collection<TrackerAddress> learned) {
         Life now = life;

@@ -9,6 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.disk.FileClaim;
@@ -41,6 +43,8 @@ public record NodeCard(
 
     private static final String CARD = "card";
     private static final String GROUP = "group.";
+    private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** Copies. */
     public NodeCard {
@@ -99,11 +103,23 @@ public record NodeCard(
     }
 
     private static Stream<NodeCard> cards() {
-        return running().stream().flatMap(home -> read(home).stream());
+        return running().stream().flatMap(home -> await(home).stream());
+    }
+
+    /** A node that is starting has none yet. */
+    private static Optional<NodeCard> await(Path home) {
+        long start = System.nanoTime();
+        while (Files.notExists(folderIn(home).resolve(CARD))
+                && isRunning(home)
+                && System.nanoTime() - start < STARTING_NANOS
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+        return read(home);
     }
 
     /** The card in a node's home; empty if there's none that can be read. */
-    static Optional<NodeCard> read(Path home) {
+    private static Optional<NodeCard> read(Path home) {
         var said = new Properties();
         try (InputStream in = Files.newInputStream(folderIn(home).resolve(CARD))) {
             said.load(in);

@@ -309,7 +309,7 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
         search.ask(known);
         noteAsked();
         long next = Math.min(pauseMillis * 2, LAST_ASK_MILLIS);
-        if (pauseMillis == WARN_ASK_MILLIS && known.length == 0) {
+        if (pauseMillis == WARN_ASK_MILLIS && known.length == 0 && gossip.missesTrackers()) {
             LOG.log(Level.WARNING, "No tracker has answered by multicast yet; still listening");
         }
         timer.schedule(() -> ask(search, next), pauseMillis, TimeUnit.MILLISECONDS);
@@ -368,7 +368,10 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
         UnicastDiscovery.Found answer = question.answer();
         boolean isForeign = isOnTrial && answer != null && !belongs(candidate, answer);
         synchronized (this) {
-            if (closed || candidates.get(candidate.address) != candidate) { candidate.hangUp(); return; }
+            if (closed || candidates.get(candidate.address) != candidate) {
+                candidate.hangUp();
+                return;
+            }
             question.tell();
             if (isForeign) {
                 candidate.answer = null;
@@ -567,7 +570,7 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
             closed = true;
             search = multicast;
             listeners.clear();
- candidates.values().forEach(Candidate::hangUp);
+            candidates.values().forEach(Candidate::hangUp);
             notifyAll();
         }
         gossip.detach(this);

@@ -81,6 +81,9 @@ public final class NodeCommand extends GridCommand {
                 endWithInput(node);
             }
             node.get().look();
+            if (!endsWithInput) {
+                ServiceLife.tellSystemd();
+            }
             int code = ServiceLife.serve(out(), "node " + node.get().describe(), node.get()::run);
             node.stayIfExiting();
             return code;

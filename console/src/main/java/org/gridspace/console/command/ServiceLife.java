@@ -1,5 +1,6 @@
 package org.gridspace.console.command;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.console.outcome.ExitCode;
@@ -16,6 +17,13 @@ final class ServiceLife {
     @FunctionalInterface
     interface End<E extends Exception> {
         void await() throws InterruptedException, E;
+    }
+
+    /** Where systemd waits to hear that the service is ready, tells it: by its own tool, as Java has no such sockets. */
+    static void tellSystemd() throws IOException, InterruptedException {
+        if (System.getenv("NOTIFY_SOCKET") != null) {
+            new ProcessBuilder("systemd-notify", "--ready").inheritIO().start().waitFor();
+        }
     }
 
     /** Prints the READY line and blocks until the process ends. */
