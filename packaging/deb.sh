@@ -20,6 +20,7 @@ trap 'rm -rf "$stage"' EXIT
 share=$stage/usr/share/gridspace
 doc=$stage/usr/share/doc/gridspace
 install -D "$root/gridspace" "$share/bin/gridspace"
+install "$here/debian/as-node" "$share/bin/"
 install -D "$here/debian/gridspace" "$stage/usr/bin/gridspace"
 cp -a "$dist"/{lib,codebase,peers,policy,runtime-image,tools} "$share/"
 install -D -m 644 "$here/debian/node.conf" "$stage/etc/gridspace/node.conf"

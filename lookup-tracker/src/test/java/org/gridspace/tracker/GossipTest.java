@@ -1,4 +1,5 @@
 package org.gridspace.tracker;
+import org.gridspace.discovery.WaitLimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -98,12 +99,15 @@ class GossipTest {
 
     @Test
     void worker_ofTwoGrids_doesNotMakeThemOne() throws Exception {
-        TrackerAddress ours = tracker().address();
+        TrackerServer mortal = tracker();
+ TrackerAddress ours = mortal.address();
         TrackerAddress theirs = tracker().address();
         TrackerAddress spare = tracker().address();
         space("ours", network(ours));
         space("theirs", network(theirs));
-        worker("for all", network(ours, theirs, spare));
+        GridNetwork between = network(ours, theirs, spare);
+        GridDiscovery worker = worker("for all", between);
+        await().atMost(LONG).until(() -> between.gossip().trackers().size() == 3 && names(worker).containsAll(List.of("ours", "theirs")));
         GridNetwork network = network(ours);
         GridDiscovery program = kept(GridDiscovery.open(network));
 
@@ -113,5 +117,9 @@ class GossipTest {
         await().atMost(LONG)
                 .during(Duration.ofSeconds(1))
                 .until(() -> !names(program).contains("theirs"));
+
+        mortal.close();
+        GridDiscovery asking = kept(GridDiscovery.open(GridNetwork.around(between.gossip().place().orElseThrow(), false)));
+        assertThat(asking.awaitMembers(WaitLimit.of(LONG)).orElseThrow()).extracting(member -> member.info().name()).contains("for all").doesNotContain("theirs");
     }
 }

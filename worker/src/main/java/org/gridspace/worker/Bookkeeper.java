@@ -1,4 +1,6 @@
 package org.gridspace.worker;
+import org.gridspace.disk.OwnFile;
+import org.gridspace.disk.UserFolder;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -27,7 +29,8 @@ final class Bookkeeper {
     /** A worker for one program keeps nothing. */
     Bookkeeper(WorkerConfig config) {
         ledger = new Ledger(config.lending().weights());
-        file = config.alone() ? null : open(config.secret().resolveSibling("shares"), ledger);
+        Path beside = config.secret().resolveSibling("");
+        file = config.alone() ? null : open((OwnFile.isLent(beside) ? UserFolder.own() : beside).resolve("shares"), ledger);
     }
 
     private static @Nullable LedgerFile open(Path folder, Ledger ledger) {

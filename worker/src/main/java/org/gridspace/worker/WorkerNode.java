@@ -196,6 +196,11 @@ public final class WorkerNode implements AutoCloseable {
         return resting;
     }
 
+    /** Whether it runs anybody's tasks, and not only its user's. */
+    public boolean takesStrangers() {
+        return admission.strangers();
+    }
+
     /** How many tasks it runs at a time. */
     public int slots() {
         return config.slots();

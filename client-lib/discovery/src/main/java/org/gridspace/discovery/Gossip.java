@@ -1,4 +1,5 @@
 package org.gridspace.discovery;
+import org.gridspace.keys.Keys;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -28,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gossip {
     /** Keeps to the trackers, tells nobody and keeps nothing. */
-    public static final Gossip NONE = new Gossip(false, List.of(), () -> null);
+    public static final Gossip NONE = new Gossip(false, List.of());
 
     private static final Logger LOG = System.getLogger(Gossip.class.getName());
     private static final long FRESH_MILLIS = 3_000;
 
     private final boolean isOn;
-    private final Supplier<@Nullable Path> folder;
+    
     private final Acquaintances known = new Acquaintances();
     private final List<TrackerSearch> searches = new CopyOnWriteArrayList<>();
     private final Map<UUID, Runnable> untold = new ConcurrentHashMap<>();
@@ -44,6 +45,8 @@ public final class Gossip {
     private volatile long toldMillis = now() - GridMember.LEASE_MILLIS;
     private volatile long listedMillis = toldMillis;
     private volatile boolean isAlone;
+ private volatile int mostAnswers;
+ private volatile boolean isBetweenGrids;
     private volatile @Nullable HostPort informant;
     private @Nullable GossipDoor door; // guarded by this
 
@@ -61,20 +64,15 @@ public final class Gossip {
 
     private record Aim(List<TrackerAddress> trackers, Set<String> groups) {}
 
-    private Gossip(boolean isOn, List<HostPort> peers, Supplier<@Nullable Path> folder) {
+    private Gossip(boolean isOn, List<HostPort> peers) {
         this.isOn = isOn;
         this.peers = List.copyOf(peers);
-        this.folder = folder;
+        
     }
 
     /** With these members, those that it meets, and those that this user's earlier processes have met. */
     public static Gossip with(List<HostPort> peers) {
-        return new Gossip(true, peers, Remembered::usualFolder);
-    }
-
-    /** The same, remembered in that folder. */
-    static Gossip with(List<HostPort> peers, Path folder) {
-        return new Gossip(true, peers, () -> folder);
+        return new Gossip(true, peers);
     }
 
     /** Reads {@code HOST} or {@code HOST:PORT} of a member. */
@@ -121,7 +119,7 @@ public final class Gossip {
             searches.add(search);
             now = life;
             if (now == null) {
-                now = new Life(network, new Remembered(folder.get(), network), new GossipRounds(this, network));
+                now = new Life(network, new Remembered(network), new GossipRounds(this, network));
                 life = now;
             }
         }
@@ -176,7 +174,7 @@ public final class Gossip {
             try {
                 GossipDoor opened = new GossipDoor(now.network, now.remembered.circle(), this::answer);
                 door = opened;
-                now.remembered.keep(List.of(opened.door()), List.of());
+                now.remembered.keepOwn(opened.door());
             } catch (IOException e) {
                 LOG.log(
                         Level.WARNING,
@@ -269,25 +267,34 @@ public final class Gossip {
                             .filter(member -> !member.info().kind().equals(MemberInfo.TRACKER))
                             .sorted(Registrations.ORDER)
                             .toList(),
-                    stands() ? 1 : 0);
+                    stands() ? 1 : 0, false);
         }
         listedMillis = now();
+        if (look.answers() >= mostAnswers) { // one that is gone says nothing about its grid
+            mostAnswers = look.answers();
+            isBetweenGrids = look.isSplit() && Keys.ofProcess() == null;
+        }
         known.listed(look.members(), listedMillis);
         now.remembered.keep(doorsToKeep(), learned);
         return new TrackerCalls.Look(
                 Stream.concat(look.members().stream(), known.firstHand(listedMillis).stream())
                         .sorted(Registrations.ORDER)
-                        .toList(),
-                look.answers());
+                        .toList(), look.answers(), look.isSplit());
     }
 
     /** All who were heard of within half a minute. */
     public Stream<FoundMember> members() {
-        return sightings().stream().map(Sighting::member);
+        return known.sightings(now()).stream().map(Sighting::member);
     }
 
+    /** What others are told. Who serves two grids tells neither of the other. */
     List<Sighting> sightings() {
-        return known.sightings(now());
+        return known.sightings(now()).stream().filter(sighting -> sighting.isOwn() || !isBetweenGrids).toList();
+    }
+
+    /** Whether this user's processes have met members of a network. */
+    public boolean remembers(GridNetwork network) {
+        return !new Remembered(network).doors().isEmpty();
     }
 
     /** Hosts first, as they can be reached; in an order that stays. */
@@ -335,7 +342,7 @@ public final class Gossip {
             now.remembered.keep(doorsToKeep(), List.of());
             List<FoundMember> members = members().toList();
             for (TrackerSearch search : searches) {
-                search.learnFrom(members);
+                search.learnFrom(members, false);
                 search.heardOfMembers();
             }
         }

@@ -104,7 +104,7 @@ public record GridNetwork(
 
     /** Whether all trackers that are named are on the loopback interface. */
     public boolean areTrackersHere() {
-        return trackers.stream().allMatch(tracker -> resolve(tracker.host()).isLoopbackAddress());
+        return trackers.stream().allMatch(tracker -> isLoopback(tracker.host()));
     }
 
     /** What {@link #advertisedHost()} is for a given host. */
@@ -142,10 +142,20 @@ public record GridNetwork(
     }
 
     private static void requireKeysBeyondLoopback(String host) {
-        if (!resolve(host).isLoopbackAddress() && Keys.ofProcess() == null) {
+        if (!isLoopback(host) && Keys.ofProcess() == null) {
+ resolve(host);
             throw new AddressRefused(
                     "Without keys only loopback addresses are used, and " + host
                             + " is none: --insecure-network allows it, `gridspace keys init` begins a grid with keys, `gridspace join` joins one");
+        }
+    }
+
+    /** A name may be gone with its tracker. */
+    private static boolean isLoopback(String host) {
+        try {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException e) {
+            return false;
         }
     }
 

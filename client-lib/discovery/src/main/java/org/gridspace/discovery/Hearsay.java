@@ -1,4 +1,5 @@
 package org.gridspace.discovery;
+import java.util.Collections;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -52,13 +53,18 @@ final class Hearsay {
         }
     }
 
-    /** The spaces among members. */
+    /** The spaces by which grids without keys are told apart: not those of nodes, which may be in several. */
     static Set<UUID> spaces(List<FoundMember> members) {
         return members.stream()
                 .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.SPACE))
+                .filter(info -> info.kind().equals(MemberInfo.SPACE) && !info.attributes().containsKey(NodeCard.ATTRIBUTE))
                 .map(MemberInfo::id)
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether trackers that list these spaces are of different grids. */
+    static boolean areApart(Set<UUID> one, Set<UUID> other) {
+        return !one.isEmpty() && !other.isEmpty() && Collections.disjoint(one, other);
     }
 
     /**
@@ -71,7 +77,7 @@ final class Hearsay {
                     || (InetAddress.getByName(host).isLoopbackAddress()
                             ? network.areTrackersHere()
                             : network.insecureNetwork());
-        } catch (UnknownHostException | AddressRefused e) {
+        } catch (UnknownHostException e) {
             return false;
         }
     }

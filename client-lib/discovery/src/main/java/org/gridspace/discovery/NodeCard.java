@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
  * @param space its own; empty if it has none
  * @param keys the folder with its keys; empty if it has none
  * @param insecureNetwork as its settings say
+ * @param servesOthers whether other users' tasks would be run
  */
 public record NodeCard(
         List<TrackerAddress> trackers,
         List<String> groups,
         @Nullable HostPort peer,
         String space,
-        String keys,
-        boolean insecureNetwork) {
+        String keys, boolean insecureNetwork, boolean servesOthers) {
     /** The attribute of a node's space. */
     public static final String ATTRIBUTE = "node";
 
@@ -79,7 +79,7 @@ public record NodeCard(
         }
     }
 
-    /** That of the first running node which has the same keys as this process, or none as it. */
+    /** That of the first running node which is of use to this process: it has the same keys, or none as it. A user's own may also do without them. */
     public static Optional<NodeCard> find() {
         String own = Boolean.getBoolean("gridspace.insecure-network")
                 ? ""
@@ -87,7 +87,10 @@ public record NodeCard(
                         .filter(KeyFolder::hasKeys)
                         .map(folder -> folder.path().toString())
                         .orElse("");
-        return cards().filter(card -> card.keys.equals(own) || card.insecureNetwork)
+        return running().stream()
+                .flatMap(home -> await(home)
+                        .filter(card -> home.equals(UserFolder.own()) ? card.keys.equals(own) || card.insecureNetwork : card.keys.equals(own) && card.servesOthers)
+                        .stream())
                 .findFirst();
     }
 
@@ -137,7 +140,7 @@ public record NodeCard(
                     peer.isEmpty() ? null : HostPort.parse(peer),
                     said.getProperty("space", ""),
                     said.getProperty("keys", ""),
-                    Boolean.parseBoolean(said.getProperty("insecure-network"))));
+                    Boolean.parseBoolean(said.getProperty("insecure-network")), Boolean.parseBoolean(said.getProperty("serves-others"))));
         } catch (IOException | IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -154,7 +157,8 @@ public record NodeCard(
         said.setProperty("space", space);
         said.setProperty("keys", keys);
         said.setProperty("insecure-network", Boolean.toString(insecureNetwork));
-        var bytes = new ByteArrayOutputStream();
+        said.setProperty("serves-others", Boolean.toString(servesOthers));
+ var bytes = new ByteArrayOutputStream();
         said.store(bytes, null);
         OwnFile.replace(folderIn(home).resolve(CARD), bytes.toByteArray(), "rw-r--r--");
     }

@@ -44,9 +44,8 @@ final class Remembered {
     private final List<String> names;
     private Set<String> written = Set.of(); // guarded by this
 
-    /** @param folder null for none */
-    Remembered(@Nullable Path folder, GridNetwork network) {
-        this.folder = folder;
+    Remembered(GridNetwork network) {
+ this.folder = usualFolder();
         Stream<String> grids = network.trackers().isEmpty()
                 ? network.groups().stream().map(group -> "group " + group)
                 : network.trackers().stream()
@@ -60,7 +59,7 @@ final class Remembered {
     }
 
     /** Where this process keeps such files; null if it may not ask. */
-    static @Nullable Path usualFolder() {
+    private static @Nullable Path usualFolder() {
         try {
             return UserFolder.own().resolve(FOLDER);
         } catch (SecurityException e) {
@@ -74,7 +73,7 @@ final class Remembered {
 
     /** The same for each process that is started with the same trackers or groups. */
     String circle() {
-        return hash(String.join(" ", names));
+        return names.size() == 1 ? names.get(0) : hash(String.join(" ", names));
     }
 
     /** The latest first. */
@@ -97,7 +96,7 @@ final class Remembered {
 
     private Stream<Path> files() {
         Path place = folder;
-        return place == null ? Stream.empty() : names.stream().map(place::resolve);
+        return place == null ? Stream.empty() : Stream.concat(Stream.of(circle()), names.stream()).distinct().map(place::resolve);
     }
 
     private static List<String> read(Path file) {
@@ -122,17 +121,19 @@ final class Remembered {
             return;
         }
         written = lines;
-        files().forEach(file -> {
-            List<String> before = read(file);
-            if (!before.containsAll(lines)) {
-                write(
-                        file,
-                        Stream.concat(lines.stream(), before.stream())
-                                .distinct()
-                                .limit(MOST)
-                                .toList());
-            }
-        });
+        files().limit(1).forEach(file -> add(file, lines)); // of several trackers, nobody knows whose they are
+    }
+
+    /** The same of this process's door, for whoever names any one of its trackers. */
+    synchronized void keepOwn(Door door) {
+        files().forEach(file -> add(file, Set.of(door.toString())));
+    }
+
+    private static void add(Path file, Set<String> lines) {
+        List<String> before = read(file);
+        if (!before.containsAll(lines)) {
+            write(file, Stream.concat(lines.stream(), before.stream()).distinct().limit(MOST).toList());
+        }
     }
 
     /** That door won't be there again. */

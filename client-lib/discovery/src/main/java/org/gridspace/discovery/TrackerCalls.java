@@ -1,4 +1,5 @@
 package org.gridspace.discovery;
+import java.util.Set;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -35,8 +36,9 @@ final class TrackerCalls implements AutoCloseable {
      *
      * @param members by kind, name and identity
      * @param answers how many trackers have answered
+     * @param isSplit whether two of them are of different grids, by their spaces
      */
-    record Look(List<FoundMember> members, int answers) {}
+    record Look(List<FoundMember> members, int answers, boolean isSplit) {}
 
     /** Asks all of them for their members; waits for a first answer for at most {@code firstNanos}. */
     Look look(ServiceRegistrar[] registrars, long firstNanos) {
@@ -46,7 +48,8 @@ final class TrackerCalls implements AutoCloseable {
             open.add(calls.submit(() -> Registrations.of(registrar)));
         }
         Map<UUID, FoundMember> members = new HashMap<>();
-        int answers = 0;
+        List<Set<UUID>> spaces = new ArrayList<>();
+ int answers = 0;
         long deadline = System.nanoTime() + firstNanos;
         try {
             for (int ended = 0; ended < registrars.length; ended++) {
@@ -58,6 +61,7 @@ final class TrackerCalls implements AutoCloseable {
                 if (answer != null) {
                     deadline = answers == 0 ? System.nanoTime() + USUAL_NANOS : deadline;
                     answers++;
+ spaces.add(Hearsay.spaces(answer));
                     answer.forEach(member -> members.merge(
                             member.info().id(), member, (a, b) -> a.since().isBefore(b.since()) ? b : a));
                 }
@@ -68,7 +72,7 @@ final class TrackerCalls implements AutoCloseable {
         open.forEach(call -> call.cancel(true));
         List<FoundMember> ordered = new ArrayList<>(members.values());
         ordered.sort(Registrations.ORDER);
-        return new Look(ordered, answers);
+        return new Look(ordered, answers, spaces.stream().anyMatch(one -> spaces.stream().anyMatch(other -> Hearsay.areApart(one, other))));
     }
 
     private static @Nullable List<FoundMember> answer(Future<List<FoundMember>> done) throws InterruptedException {

@@ -122,7 +122,7 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
     /** Who is there: by the trackers, of which the first has that long to answer, or else by other members. */
     TrackerCalls.Look look(long firstNanos) {
         TrackerCalls.Look look = gossip.complete(calls.look(getRegistrars(), firstNanos), learned());
-        learnFrom(look.members());
+        learnFrom(look.members(), true);
         return look;
     }
 
@@ -146,13 +146,12 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
                 .toList();
     }
 
-    /** Looks for the trackers of which members tell, too. */
-    synchronized void learnFrom(List<FoundMember> members) {
+    /** Looks for the trackers of which members tell, too; {@code areListed} if trackers have named those members. */
+    synchronized void learnFrom(List<FoundMember> members, boolean areListed) {
         if (gossip != Gossip.NONE) {
-            Set<UUID> known = found.keySet().stream()
-                    .map(id -> new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
+            Set<UUID> known = found.keySet().stream() .map(id -> new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
                     .collect(Collectors.toSet());
-            learn(Hearsay.listed(members, known), true);
+            learn(Hearsay.listed(members, known), areListed);
             learn(Hearsay.named(members), false);
         }
     }

@@ -65,6 +65,16 @@ public record ConnectOptions(@Nullable Duration timeout, boolean insecureNetwork
                 .withPeers(List.of());
     }
 
+    /** Whether members are known that could stand in for that tracker. */
+    boolean remembers(GridAddress address) {
+        try {
+            GridNetwork network = network(address);
+            return network.gossip().remembers(network);
+        } catch (AddressRefused e) {
+            return false;
+        }
+    }
+
     WaitLimit limit() {
         return timeout == null ? WaitLimit.standard() : WaitLimit.of(timeout);
     }

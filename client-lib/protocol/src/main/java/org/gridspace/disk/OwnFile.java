@@ -28,6 +28,15 @@ public final class OwnFile {
         return Files.exists(folder.resolve(SHARED));
     }
 
+    /** Whether it is shared by another user. Nothing is written there, least of all by root: its owner decides where its names lead. */
+    public static boolean isLent(Path folder) {
+        try {
+            return isShared(folder) && !Files.getOwner(folder).getName().equals(System.getProperty("user.name"));
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
     /** The most that a file at that place may allow. */
     public static String mode(Path file) {
         return isShared(file.toAbsolutePath().resolveSibling("")) ? "rw-r-----" : "rw-------";

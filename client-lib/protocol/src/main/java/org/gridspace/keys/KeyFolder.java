@@ -76,6 +76,9 @@ public record KeyFolder(Path path) {
 
     /** The same with bytes. */
     public void write(String name, byte[] bytes) throws IOException {
+        if (OwnFile.isLent(path)) {
+            throw new FileSystemException(path.toString(), null, "only the node's own user changes these keys");
+        }
         Files.createDirectories(path, Os.mode(path, "rwx------"));
         requirePrivate();
         OwnFile.replace(path.resolve(name), bytes);

@@ -1,4 +1,5 @@
 package org.gridspace.keys;
+import java.util.Objects;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,15 +30,20 @@ public final class Keys {
 
     /** Where the keys are, or would be: as the property or the variable says, else {@code ~/.gridspace/keys}; if there are none, those of the machine's node for who may read them. Empty if none are to be used. */
     public static Optional<KeyFolder> folder() {
-        String named = System.getProperty(PROPERTY, System.getenv(VARIABLE));
-        if (named != null && !named.isEmpty()) {
-            return named.equals(NONE)
-                    ? Optional.empty()
-                    : Optional.of(new KeyFolder(Path.of(named).toAbsolutePath()));
-        }
-        var own = new KeyFolder(UserFolder.own().resolve(FOLDER));
         var shared = new KeyFolder(UserFolder.ofMachine().resolve(FOLDER));
-        return Optional.of(!own.hasKeys() && !UserFolder.isOwnNamed() && isUsable(shared) ? shared : own);
+        return ownFolder().map(users -> named().isEmpty() && !UserFolder.isOwnNamed() && !users.hasKeys() && isUsable(shared) ? shared : users);
+    }
+
+    /** The same without the machine's node: where new keys belong. */
+    public static Optional<KeyFolder> ownFolder() {
+        String named = named();
+        return named.equals(NONE)
+                ? Optional.empty()
+                : Optional.of(new KeyFolder(named.isEmpty() ? UserFolder.own().resolve(FOLDER) : Path.of(named).toAbsolutePath()));
+    }
+
+    private static String named() {
+        return Objects.requireNonNullElse(System.getProperty(PROPERTY, System.getenv(VARIABLE)), "");
     }
 
     private static boolean isUsable(KeyFolder shared) {

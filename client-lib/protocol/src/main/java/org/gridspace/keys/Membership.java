@@ -1,4 +1,5 @@
 package org.gridspace.keys;
+import org.gridspace.disk.OwnFile;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -127,7 +128,7 @@ public final class Membership {
         try {
             if (!verdict.revoked().isEmpty() && adopt(Revoked.read(verdict.revoked(), authority.getPublicKey()))) {
                 refresh();
-                if (revoked.text().equals(verdict.revoked()) && !folder.has(KeyFolder.OF_AUTHORITY)) {
+                if (revoked.text().equals(verdict.revoked()) && !folder.has(KeyFolder.OF_AUTHORITY) && !OwnFile.isLent(folder.path())) {
                     folder.write(KeyFolder.REVOKED, verdict.revoked());
                 }
             }

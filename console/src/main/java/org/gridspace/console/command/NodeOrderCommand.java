@@ -42,6 +42,13 @@ abstract class NodeOrderCommand extends GridCommand {
     /** As the node takes it. */
     abstract String order();
 
+    /** Fails if the answers show that the order isn't carried out. */
+    void requireDone(List<Map<String, String>> nodes) {
+        if (nodes.stream().anyMatch(node -> !node.containsKey("pid"))) {
+            throw new CommandFailed(ExitCode.UNREACHABLE, "the node of a further grid doesn't answer; it finds its orders when it starts");
+        }
+    }
+
     /** Whether a fact is printed for people. */
     boolean shows(String fact) {
         return Set.of("state", "name", "worker", "slots", "tasks", "limit", "problems")
@@ -78,6 +85,7 @@ abstract class NodeOrderCommand extends GridCommand {
                     .map(this::text)
                     .collect(Collectors.joining(System.lineSeparator().repeat(2))));
         }
+        requireDone(nodes);
         return ExitCode.DONE.number();
     }
 
@@ -122,6 +130,14 @@ abstract class NodeOrderCommand extends GridCommand {
         @Override
         String order() {
             return "pause";
+        }
+
+        @Override
+        void requireDone(List<Map<String, String>> nodes) {
+            super.requireDone(nodes);
+            if (nodes.stream().anyMatch(node -> !node.getOrDefault("tasks", "0").equals("0"))) {
+                throw new CommandFailed(ExitCode.FAILED, "the node is paused, but some of its tasks haven't ended yet");
+            }
         }
     }
 

@@ -1,4 +1,5 @@
 package org.gridspace.console.command;
+import java.util.Optional;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,7 +27,7 @@ final class OwnKeys {
 
     /** The folder, which has to have no keys yet. */
     static KeyFolder empty() throws IOException {
-        return empty(folder());
+        return empty(used(Keys.ownFolder()));
     }
 
     /** The same of any. */
@@ -43,7 +44,7 @@ final class OwnKeys {
 
     /** The grid's authority, which has to be on this machine. */
     static Authority authority() throws IOException {
-        KeyFolder folder = folder();
+        KeyFolder folder = used(Keys.folder());
         if (!folder.hasKeys()) {
             throw Misuse.of("there are no keys in " + folder.path() + ": `gridspace keys init GRID` begins a grid");
         }
@@ -55,8 +56,7 @@ final class OwnKeys {
         return authority;
     }
 
-    private static KeyFolder folder() {
-        return Keys.folder().orElseThrow(() -> Misuse.of(Keys.VARIABLE + " says that no keys are to be used"));
+    private static KeyFolder used(Optional<KeyFolder> folder) { return folder.orElseThrow(() -> Misuse.of(Keys.VARIABLE + " says that no keys are to be used"));
     }
 
     /** Lets this user's node take new keys in, and says so; or says that the machine's node won't. */

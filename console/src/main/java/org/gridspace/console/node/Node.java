@@ -33,7 +33,8 @@ public final class Node implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Node.class.getName());
     private static final long LOOK_MILLIS = 1_000;
     private static final long ADDRESS_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final long EMPTY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long SETTLED_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
+ private static final long EMPTY_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final Duration FURTHER = Duration.ofSeconds(30);
 
     private final NodeFiles files;
@@ -50,7 +51,9 @@ public final class Node implements AutoCloseable {
     private volatile @Nullable Failure failure;
     private Plan plan; // guarded by this, as all below
     private String settingsStamp;
-    private String keysStamp;
+    private String seenStamp = "";
+ private long seenNanos = System.nanoTime();
+ private String keysStamp;
     private long addressNanos = System.nanoTime();
  private long lastDone = -1;
  private long tidiedDone = -1;
@@ -178,17 +181,27 @@ public final class Node implements AutoCloseable {
         boolean isDue = System.nanoTime() - addressNanos > ADDRESS_NANOS;
         addressNanos = isDue ? System.nanoTime() : addressNanos;
         boolean areKeysNew = !keysNow.equals(keysStamp);
-        boolean areSettingsNew = !settingsNow.equals(settingsStamp);
+        boolean isSettled = isSettled(settingsNow);
+        boolean areSettingsNew = isSettled && !settingsNow.equals(settingsStamp);
         keysStamp = keysNow;
-        settingsStamp = settingsNow;
+        settingsStamp = isSettled ? settingsNow : settingsStamp;
         if (areKeysNew || isDue && station.hasMoved(plan)) {
             begin(plan);
         }
-        if (areSettingsNew || isDue && !problem.isEmpty()) {
+        if (areSettingsNew || isSettled && isDue && !problem.isEmpty()) {
             adopt(settings.read());
             LOG.log(Level.INFO, "Has read " + settings.file() + " again");
             problem = "";
         }
+    }
+
+    /** While an editor saves, the file may be gone or empty for a moment. */
+    private boolean isSettled(String stamp) {
+        if (!stamp.equals(seenStamp)) {
+            seenStamp = stamp;
+            seenNanos = System.nanoTime();
+        }
+        return System.nanoTime() - seenNanos >= SETTLED_NANOS;
     }
 
     private void adopt(Plan next) throws IOException {

@@ -1,4 +1,5 @@
 package org.gridspace.console.node;
+import java.util.Optional;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,18 +18,23 @@ import org.gridspace.vocabulary.HostPort;
 final class OwnAddress {
     private OwnAddress() {}
 
-    /** The one that packets to the first of these others leave from; else that of the first network card; else loopback. */
-    static String toward(List<HostPort> others) {
+    /** The one that packets to the first of these others leave from; empty if there's no way to any. */
+    static Optional<String> toward(List<HostPort> others) {
         for (HostPort other : others) {
             try (var socket = new DatagramSocket()) {
                 socket.connect(new InetSocketAddress(other.host(), other.port()));
                 if (!socket.getLocalAddress().isAnyLocalAddress()) {
-                    return socket.getLocalAddress().getHostAddress();
+                    return Optional.of(socket.getLocalAddress().getHostAddress());
                 }
             } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
                 continue; // no route, or no name, as while the machine starts
             }
         }
+        return Optional.empty();
+    }
+
+    /** That of the first network card; else loopback. */
+    static String first() {
         try {
             return NetworkInterface.networkInterfaces()
                     .filter(OwnAddress::isUp)

@@ -1,4 +1,5 @@
 package org.gridspace.console.node;
+import java.net.BindException;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -43,6 +44,8 @@ final class Station implements AutoCloseable {
     private final @Nullable Membership keys;
     private final @Nullable Authority authority;
     private final GridNetwork network;
+ private final String awaited;
+ private String host = GridNetwork.LOOPBACK;
     private final Part<TrackerServer> tracker = new Part<>("tracker", TrackerServer::hasEnded);
     private final Part<Relay> relay = new Part<>("relay");
     private final Part<SpaceHost> space = new Part<>("space", SpaceHost::isEnding);
@@ -62,44 +65,45 @@ final class Station implements AutoCloseable {
         this.home = home;
         keys = plan.insecureNetwork() ? null : Keys.ofProcess();
         authority = keys == null ? null : Authority.of(keys).orElse(null);
-        network = network(plan, address(plan));
+        Optional<String> address = address(plan);
+        host = address.orElseGet(() -> authority == null ? OwnAddress.first() : GridNetwork.LOOPBACK);
+        awaited = address.isEmpty() && authority != null ? knownAt().orElse("") : "";
+        network = network(plan);
         groups = network.groups();
         aim(plan);
     }
 
-    /** Where it would be if it started now. */
-    private String address(Plan plan) throws IOException {
+    /** Where it's to be; empty while that isn't known, as the network is down. */
+    private Optional<String> address(Plan plan) throws IOException {
         String named = plan.host();
         if (named != null || keys == null && !plan.insecureNetwork()) {
-            return named == null ? GridNetwork.LOOPBACK : named;
+            return Optional.of(named == null ? GridNetwork.LOOPBACK : named);
+        } else if (authority != null) {
+            Optional<String> known = knownAt();
+            return known.isEmpty() ? Optional.of(OwnAddress.first()) : known.filter(OwnAddress::isOuter);
         }
-        Optional<HostPort> joined =
-                keys == null ? Optional.empty() : keys.folder().tracker();
-        if (authority != null) {
-            return joined.map(HostPort::host).filter(OwnAddress::isOuter).orElseGet(() -> OwnAddress.toward(List.of()));
-        }
-        return OwnAddress.toward(Stream.of(
-                        joined.stream(),
-                        plan.trackers().stream().map(at -> new HostPort(at.host(), at.port())),
+        List<HostPort> others = Stream.concat(
+                        Stream.concat(TrackerAddress.ofKeys().stream(), plan.trackers().stream()).map(at -> new HostPort(at.host(), at.port())),
                         plan.peers().stream())
-                .flatMap(Function.identity())
-                .toList());
+                .toList();
+        return others.isEmpty() && !OwnAddress.isOuter(host) ? Optional.of(OwnAddress.first()) : OwnAddress.toward(others);
+    }
+
+    /** Where members were told that the authority is: it waits for that address, and takes no other by itself. */
+    private Optional<String> knownAt() throws IOException {
+        return TrackerAddress.ofKeys().stream().map(TrackerAddress::host).filter(at -> !at.equals(GridNetwork.LOOPBACK)).findFirst();
     }
 
     /** Whether it has to make way for one at another address. A machine that has lost its network waits for it. */
     boolean hasMoved(Plan plan) throws IOException {
-        if (plan.host() == null && OwnAddress.isOuter(network.host())) {
-            return false;
-        }
-        String now = address(plan);
-        return !now.equals(network.host()) && (plan.host() != null || OwnAddress.isOuter(now));
+        return address(plan).filter(now -> !now.equals(host) && OwnAddress.isOuter(now)).isPresent();
     }
 
     private int trackerPort(Plan plan) {
         return Objects.requireNonNullElse(plan.trackerPort(), authority == null ? 0 : TrackerAddress.DEFAULT_PORT);
     }
 
-    private GridNetwork network(Plan plan, String host) throws IOException {
+    private GridNetwork network(Plan plan) throws IOException {
         Set<TrackerAddress> all = new LinkedHashSet<>();
         if (trackerPort(plan) != 0) {
             all.add(new TrackerAddress(GridNetwork.advertised(host), trackerPort(plan)));
@@ -117,7 +121,7 @@ final class Station implements AutoCloseable {
      * @throws AddressRefused if one of them may not be used; nothing has changed then
      */
     void aim(Plan plan) throws IOException {
-        GridNetwork next = network(plan, network.host());
+        GridNetwork next = network(plan);
         trackers = next.trackers();
         groups = next.groups();
         network.gossip().aim(trackers, Set.copyOf(trackers.isEmpty() ? groups : plan.groups()), plan.peers());
@@ -135,8 +139,8 @@ final class Station implements AutoCloseable {
         worker.keep(
                 config == null ? null : List.of(config, Node.stamp(config.policy())),
                 () -> WorkerNode.start(Objects.requireNonNull(config), isPaused()));
-        pause(isPaused());
-        tell();
+        synchronized (this) { pause(isPaused); }
+ tell();
     }
 
     private boolean has(Role role) {
@@ -152,8 +156,7 @@ final class Station implements AutoCloseable {
         int http = port == TrackerAddress.DEFAULT_PORT ? TrackerConfig.DEFAULT_HTTP_PORT : 0;
         TrackerServer started = TrackerServer.start(
                 new TrackerConfig(network.host(), port, http, null, groups, network.insecureNetwork()), authority);
-        if (authority != null) {
-            authority.servedAt(started.address());
+        if (authority != null && awaited.isEmpty()) { authority.servedAt(started.address());
         }
         started.introduceTo(trackers, network.insecureNetwork());
         return started;
@@ -177,23 +180,32 @@ final class Station implements AutoCloseable {
 
     private void keepRelays(Plan.Relaying relaying) {
         boolean isOpen = keys != null && has(Role.HOST) && !network.isLoopback();
-        SpaceHost host = space.running().orElse(null);
+        SpaceHost hosted = space.running().orElse(null);
         HostPort named = relaying.named();
         boolean asks = isOpen
                 && relaying.isUsed()
                 && (named != null || tracker.running().isEmpty());
-        if (host != null && !asks && line.running().isPresent()) {
-            host.reachedAt(place(host));
+        if (hosted != null && !asks && line.running().isPresent()) {
+            hosted.reachedAt(place(hosted));
         }
-        line.keep(host == null || !asks ? null : List.of(host, String.valueOf(named)), () -> {
-            SpaceHost its = Objects.requireNonNull(host);
+        line.keep(hosted == null || !asks ? null : List.of(hosted, String.valueOf(named)), () -> {
+            SpaceHost its = Objects.requireNonNull(hosted);
             return RelayLine.open(
                     place(its), named != null, () -> named == null ? relays() : List.of(named), its::reachedAt);
         });
         boolean isReached =
-                tracker.running().isPresent() || host != null && reached().equals(Optional.of(place(host)));
+                tracker.running().isPresent() || hosted != null && reached().equals(Optional.of(place(hosted)));
         long rate = Objects.requireNonNullElse(relaying.rate(), isReached ? USUAL_RATE : 0);
-        relay.keep(isOpen && rate > 0 ? rate : null, () -> Relay.start(network.host(), Relay.USUAL_PORT, rate));
+        relay.keep(isOpen && rate > 0 ? rate : null, () -> startRelay(rate));
+    }
+
+    /** Another grid's node may have the usual port; hosts hear of this one from its space's registration. */
+    private Relay startRelay(long rate) throws IOException {
+        try {
+            return Relay.start(host, Relay.USUAL_PORT, rate);
+        } catch (BindException e) {
+            return Relay.start(host, 0, rate);
+        }
     }
 
     private static HostPort place(SpaceHost host) {
@@ -216,7 +228,7 @@ final class Station implements AutoCloseable {
 
     /** Tells the grid and this machine's programs what has changed. */
     private void tell() throws IOException {
-        Optional<SpaceHost> host = space.running();
+        Optional<SpaceHost> hosted = space.running();
         String offered = relay.running()
                 .map(open -> HostPort.text(network.advertisedHost(), open.port()))
                 .orElse("");
@@ -226,12 +238,13 @@ final class Station implements AutoCloseable {
                         .toList(),
                 groups,
                 network.gossip().place().orElse(null),
-                host.map(its -> its.address().name()).orElse(""),
+                hosted.map(its -> its.address().name()).orElse(""),
                 keys == null ? "" : keys.folder().path().toString(),
-                network.insecureNetwork());
-        List<Object> now = List.of(card, offered, host);
+                network.insecureNetwork(),
+ keys != null || network.insecureNetwork() || worker.running().filter(WorkerNode::takesStrangers).isPresent());
+ List<Object> now = List.of(card, offered, hosted);
         if (!now.equals(told)) {
-            host.ifPresent(its -> its.tell(Map.of(NodeCard.ATTRIBUTE, name(), Relay.ATTRIBUTE, offered)));
+            hosted.ifPresent(its -> its.tell(Map.of(NodeCard.ATTRIBUTE, name(), Relay.ATTRIBUTE, offered)));
             card.write(home);
             told = now;
         }
@@ -303,6 +316,9 @@ final class Station implements AutoCloseable {
                                 .add("done", its.stats().done()));
         if (!has(Role.WORKER)) {
             status.add("worker", "none, as its keys lack the role worker");
+        }
+        if (!awaited.isEmpty()) {
+            status.add("problems", "members look for the tracker at " + awaited + ", which this machine doesn't have now; the setting host moves it");
         }
         Stream.of(tracker, relay, space, line, worker).forEach(part -> status.add("problems", part.problem()));
     }

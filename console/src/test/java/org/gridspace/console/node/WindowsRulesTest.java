@@ -65,7 +65,7 @@ class WindowsRulesTest {
         try (FileClaim claim = files.claim()) {
             files.keep(new Orders(true, 2, 0));
             files.keep(new Orders(true, 1, 0));
-            new NodeCard(List.of(), List.of(""), null, "jobs", "", false).write(home);
+            new NodeCard(List.of(), List.of(""), null, "jobs", "", false, false).write(home);
 
             assertThat(files.orders()).isEqualTo(new Orders(true, 1, 0));
             assertThatThrownBy(files::claim).hasMessageContaining("a node runs in C:\\Users\\Ada Lovelace");

@@ -92,6 +92,9 @@ final class LaunchPlan {
         Path prlimit = Tools.find("prlimit").orElseThrow();
         List<String> command = Walls.around(profile, network, image, bwrap, prlimit, inputs);
         if (filter != null) {
+            if (Tools.areKernelSettingsLocked()) {
+                command.remove("--disable-userns"); // it writes one of them; the filter refuses new namespaces, too
+            }
             command.addAll(List.of("--seccomp", "3"));
             command.addAll(0, List.of("/bin/sh", "-c", "exec \"$@\" 3<\"$0\"", filter.toString()));
         }

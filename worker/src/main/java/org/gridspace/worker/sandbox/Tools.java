@@ -64,6 +64,16 @@ final class Tools {
         }
     }
 
+    /** Whether {@code /proc/sys} is mounted read-only, as in containers. */
+    static boolean areKernelSettingsLocked() {
+        try {
+            return Files.readAllLines(Path.of("/proc/self/mounts"), StandardCharsets.ISO_8859_1).stream()
+                    .anyMatch(mount -> mount.matches("\\S+ /proc/sys proc ro\\b.*"));
+        } catch (IOException | SecurityException e) {
+            return false;
+        }
+    }
+
     /** Whether that user id exists where this process runs: in a user namespace, as of some containers, few do. */
     static boolean isMapped(long user) {
         try {
