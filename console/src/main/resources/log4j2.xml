@@ -10,6 +10,7 @@
     <Logger name="org.gridspace" level="${sys:gridspace.log.level:-WARN}"/>
     <!-- Who keeps a space is what its operator wants to know in any case. -->
     <Logger name="org.gridspace.server.host.Keepers" level="INFO"/>
+    <Logger name="org.gridspace.tracker.relay.RelayLine" level="INFO"/>
     <!-- And who lends a machine, to whom and when. -->
     <Logger name="org.gridspace.lending" level="INFO"/>
     <!-- Ratis calls errors what every restart brings along; what an operator must know of it, Gridspace says. -->

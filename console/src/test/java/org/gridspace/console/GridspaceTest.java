@@ -23,7 +23,10 @@ class GridspaceTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"node", "tracker", "space",
+            strings = {
+                "node",
+                "tracker",
+                "space",
                 "worker",
                 "demo",
                 "run",

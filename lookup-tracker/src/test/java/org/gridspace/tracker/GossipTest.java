@@ -1,5 +1,4 @@
 package org.gridspace.tracker;
-import org.gridspace.discovery.WaitLimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -17,6 +16,7 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.discovery.WaitLimit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -100,14 +100,16 @@ class GossipTest {
     @Test
     void worker_ofTwoGrids_doesNotMakeThemOne() throws Exception {
         TrackerServer mortal = tracker();
- TrackerAddress ours = mortal.address();
+        TrackerAddress ours = mortal.address();
         TrackerAddress theirs = tracker().address();
         TrackerAddress spare = tracker().address();
         space("ours", network(ours));
         space("theirs", network(theirs));
         GridNetwork between = network(ours, theirs, spare);
         GridDiscovery worker = worker("for all", between);
-        await().atMost(LONG).until(() -> between.gossip().trackers().size() == 3 && names(worker).containsAll(List.of("ours", "theirs")));
+        await().atMost(LONG)
+                .until(() -> between.gossip().trackers().size() == 3
+                        && names(worker).containsAll(List.of("ours", "theirs")));
         GridNetwork network = network(ours);
         GridDiscovery program = kept(GridDiscovery.open(network));
 
@@ -119,7 +121,11 @@ class GossipTest {
                 .until(() -> !names(program).contains("theirs"));
 
         mortal.close();
-        GridDiscovery asking = kept(GridDiscovery.open(GridNetwork.around(between.gossip().place().orElseThrow(), false)));
-        assertThat(asking.awaitMembers(WaitLimit.of(LONG)).orElseThrow()).extracting(member -> member.info().name()).contains("for all").doesNotContain("theirs");
+        GridDiscovery asking = kept(
+                GridDiscovery.open(GridNetwork.around(between.gossip().place().orElseThrow(), false)));
+        assertThat(asking.awaitMembers(WaitLimit.of(LONG)).orElseThrow())
+                .extracting(member -> member.info().name())
+                .contains("for all")
+                .doesNotContain("theirs");
     }
 }

@@ -1,6 +1,4 @@
 package org.gridspace.worker;
-import org.gridspace.disk.OwnFile;
-import org.gridspace.disk.UserFolder;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -9,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.gridspace.disk.OwnFile;
+import org.gridspace.disk.UserFolder;
 import org.gridspace.job.Share;
 import org.gridspace.worker.share.Ledger;
 import org.gridspace.worker.share.LedgerFile;
@@ -30,7 +30,9 @@ final class Bookkeeper {
     Bookkeeper(WorkerConfig config) {
         ledger = new Ledger(config.lending().weights());
         Path beside = config.secret().resolveSibling("");
-        file = config.alone() ? null : open((OwnFile.isLent(beside) ? UserFolder.own() : beside).resolve("shares"), ledger);
+        file = config.alone()
+                ? null
+                : open((OwnFile.isLent(beside) ? UserFolder.own() : beside).resolve("shares"), ledger);
     }
 
     private static @Nullable LedgerFile open(Path folder, Ledger ledger) {

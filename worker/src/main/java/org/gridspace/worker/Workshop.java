@@ -25,7 +25,7 @@ final class Workshop {
 
     private static final Logger LOG = System.getLogger(Workshop.class.getName());
     private static final long BEAT_MILLIS = 250;
-    
+
     /** After so many beats without a task or a job's child, only every fourth does anything. */
     private static final long CALM_BEATS = 80;
 
@@ -50,7 +50,7 @@ final class Workshop {
     private final ScheduledExecutorService heartbeat =
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "gridspace-heartbeat"));
     private long jobsCheckedAtNanos = System.nanoTime(); // confined to the heartbeat, as the next
- private long emptyBeats;
+    private long emptyBeats;
 
     /**
      * Who a worker is.

@@ -1,7 +1,7 @@
 package org.gridspace.discovery;
-import org.gridspace.keys.StandingLine;
 
 import java.io.IOException;
+import org.gridspace.keys.StandingLine;
 import org.jspecify.annotations.Nullable;
 
 /** One address that a tracker is expected at. Guarded by its {@link TrackerSearch}. */

@@ -1,10 +1,8 @@
 package org.gridspace.discovery;
-import org.gridspace.keys.Keys;
 
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,9 +15,9 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.keys.Keys;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +33,7 @@ public final class Gossip {
     private static final long FRESH_MILLIS = 3_000;
 
     private final boolean isOn;
-    
+
     private final Acquaintances known = new Acquaintances();
     private final List<TrackerSearch> searches = new CopyOnWriteArrayList<>();
     private final Map<UUID, Runnable> untold = new ConcurrentHashMap<>();
@@ -45,8 +43,8 @@ public final class Gossip {
     private volatile long toldMillis = now() - GridMember.LEASE_MILLIS;
     private volatile long listedMillis = toldMillis;
     private volatile boolean isAlone;
- private volatile int mostAnswers;
- private volatile boolean isBetweenGrids;
+    private volatile int mostAnswers;
+    private volatile boolean isBetweenGrids;
     private volatile @Nullable HostPort informant;
     private @Nullable GossipDoor door; // guarded by this
 
@@ -67,7 +65,6 @@ public final class Gossip {
     private Gossip(boolean isOn, List<HostPort> peers) {
         this.isOn = isOn;
         this.peers = List.copyOf(peers);
-        
     }
 
     /** With these members, those that it meets, and those that this user's earlier processes have met. */
@@ -75,9 +72,9 @@ public final class Gossip {
         return new Gossip(true, peers);
     }
 
-    /** Reads {@code HOST} or {@code HOST:PORT} of a member. */
+    /** Reads {@code HOST} or {@code HOST:PORT} of a member, also as its attribute has it. */
     public static HostPort peer(String text) {
-        return HostPort.parse(text.strip(), GossipDoor.USUAL_PORT);
+        return HostPort.parse(text.strip().replaceFirst("/\\p{XDigit}{8}$", ""), GossipDoor.USUAL_PORT);
     }
 
     private static long now() {
@@ -198,6 +195,19 @@ public final class Gossip {
         return Optional.ofNullable(informant);
     }
 
+    /** The members that were named. */
+    List<HostPort> peers() {
+        return peers;
+    }
+
+    /** What a tracker has against this process's keys, or they against its. */
+    public Optional<String> refusal() {
+        return searches.stream()
+                .flatMap(search -> search.refusal().stream())
+                .map(IOException::getMessage)
+                .findFirst();
+    }
+
     /** The trackers that answer now. */
     public List<TrackerAddress> trackers() {
         return searches.stream()
@@ -267,7 +277,8 @@ public final class Gossip {
                             .filter(member -> !member.info().kind().equals(MemberInfo.TRACKER))
                             .sorted(Registrations.ORDER)
                             .toList(),
-                    stands() ? 1 : 0, false);
+                    stands() ? 1 : 0,
+                    false);
         }
         listedMillis = now();
         if (look.answers() >= mostAnswers) { // one that is gone says nothing about its grid
@@ -279,7 +290,9 @@ public final class Gossip {
         return new TrackerCalls.Look(
                 Stream.concat(look.members().stream(), known.firstHand(listedMillis).stream())
                         .sorted(Registrations.ORDER)
-                        .toList(), look.answers(), look.isSplit());
+                        .toList(),
+                look.answers(),
+                look.isSplit());
     }
 
     /** All who were heard of within half a minute. */
@@ -289,7 +302,9 @@ public final class Gossip {
 
     /** What others are told. Who serves two grids tells neither of the other. */
     List<Sighting> sightings() {
-        return known.sightings(now()).stream().filter(sighting -> sighting.isOwn() || !isBetweenGrids).toList();
+        return known.sightings(now()).stream()
+                .filter(sighting -> sighting.isOwn() || !isBetweenGrids)
+                .toList();
     }
 
     /** Whether this user's processes have met members of a network. */

@@ -143,7 +143,7 @@ public record GridNetwork(
 
     private static void requireKeysBeyondLoopback(String host) {
         if (!isLoopback(host) && Keys.ofProcess() == null) {
- resolve(host);
+            resolve(host);
             throw new AddressRefused(
                     "Without keys only loopback addresses are used, and " + host
                             + " is none: --insecure-network allows it, `gridspace keys init` begins a grid with keys, `gridspace join` joins one");

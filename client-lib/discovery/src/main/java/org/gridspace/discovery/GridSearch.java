@@ -47,7 +47,7 @@ public final class GridSearch implements AutoCloseable {
                         : new GridUnavailable(reason, refusal);
             } else if (!found) {
                 throw new GridUnavailable("no tracker answers " + where(network)
-                        + (discovery.isAnythingThere() ? ", though something listens there" : "")
+                        + (discovery.isAnythingThere() ? ", though something listens there" : "") + norPeers(network)
                         + "; gave up after " + elapsed(start));
             }
             return new GridSearch(discovery, limit);
@@ -66,6 +66,14 @@ public final class GridSearch implements AutoCloseable {
                         + network.trackers().stream()
                                 .map(TrackerAddress::toString)
                                 .collect(Collectors.joining(", "));
+    }
+
+    /** That the members which were named don't answer either, to go on with such a sentence; empty if none was. */
+    public static String norPeers(GridNetwork network) {
+        List<HostPort> peers = network.gossip().peers();
+        return peers.isEmpty()
+                ? ""
+                : ", nor a member at " + peers.stream().map(HostPort::toString).collect(Collectors.joining(", "));
     }
 
     private static String elapsed(long startNanos) {

@@ -1,9 +1,9 @@
 package org.gridspace.discovery;
-import java.util.Collections;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,7 +57,8 @@ final class Hearsay {
     static Set<UUID> spaces(List<FoundMember> members) {
         return members.stream()
                 .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.SPACE) && !info.attributes().containsKey(NodeCard.ATTRIBUTE))
+                .filter(info -> info.kind().equals(MemberInfo.SPACE)
+                        && !info.attributes().containsKey(NodeCard.ATTRIBUTE))
                 .map(MemberInfo::id)
                 .collect(Collectors.toSet());
     }

@@ -37,7 +37,9 @@ public record NodeCard(
         List<String> groups,
         @Nullable HostPort peer,
         String space,
-        String keys, boolean insecureNetwork, boolean servesOthers) {
+        String keys,
+        boolean insecureNetwork,
+        boolean servesOthers) {
     /** The attribute of a node's space. */
     public static final String ATTRIBUTE = "node";
 
@@ -89,7 +91,9 @@ public record NodeCard(
                         .orElse("");
         return running().stream()
                 .flatMap(home -> await(home)
-                        .filter(card -> home.equals(UserFolder.own()) ? card.keys.equals(own) || card.insecureNetwork : card.keys.equals(own) && card.servesOthers)
+                        .filter(card -> home.equals(UserFolder.own())
+                                ? card.keys.equals(own) || card.insecureNetwork
+                                : card.keys.equals(own) && card.servesOthers)
                         .stream())
                 .findFirst();
     }
@@ -140,7 +144,8 @@ public record NodeCard(
                     peer.isEmpty() ? null : HostPort.parse(peer),
                     said.getProperty("space", ""),
                     said.getProperty("keys", ""),
-                    Boolean.parseBoolean(said.getProperty("insecure-network")), Boolean.parseBoolean(said.getProperty("serves-others"))));
+                    Boolean.parseBoolean(said.getProperty("insecure-network")),
+                    Boolean.parseBoolean(said.getProperty("serves-others"))));
         } catch (IOException | IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -158,7 +163,7 @@ public record NodeCard(
         said.setProperty("keys", keys);
         said.setProperty("insecure-network", Boolean.toString(insecureNetwork));
         said.setProperty("serves-others", Boolean.toString(servesOthers));
- var bytes = new ByteArrayOutputStream();
+        var bytes = new ByteArrayOutputStream();
         said.store(bytes, null);
         OwnFile.replace(folderIn(home).resolve(CARD), bytes.toByteArray(), "rw-r--r--");
     }

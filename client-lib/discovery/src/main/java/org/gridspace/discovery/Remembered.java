@@ -45,7 +45,7 @@ final class Remembered {
     private Set<String> written = Set.of(); // guarded by this
 
     Remembered(GridNetwork network) {
- this.folder = usualFolder();
+        this.folder = usualFolder();
         Stream<String> grids = network.trackers().isEmpty()
                 ? network.groups().stream().map(group -> "group " + group)
                 : network.trackers().stream()
@@ -96,7 +96,9 @@ final class Remembered {
 
     private Stream<Path> files() {
         Path place = folder;
-        return place == null ? Stream.empty() : Stream.concat(Stream.of(circle()), names.stream()).distinct().map(place::resolve);
+        return place == null
+                ? Stream.empty()
+                : Stream.concat(Stream.of(circle()), names.stream()).distinct().map(place::resolve);
     }
 
     private static List<String> read(Path file) {
@@ -132,7 +134,12 @@ final class Remembered {
     private static void add(Path file, Set<String> lines) {
         List<String> before = read(file);
         if (!before.containsAll(lines)) {
-            write(file, Stream.concat(lines.stream(), before.stream()).distinct().limit(MOST).toList());
+            write(
+                    file,
+                    Stream.concat(lines.stream(), before.stream())
+                            .distinct()
+                            .limit(MOST)
+                            .toList());
         }
     }
 

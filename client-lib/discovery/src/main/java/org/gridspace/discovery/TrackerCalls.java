@@ -1,5 +1,4 @@
 package org.gridspace.discovery;
-import java.util.Set;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
@@ -49,7 +49,7 @@ final class TrackerCalls implements AutoCloseable {
         }
         Map<UUID, FoundMember> members = new HashMap<>();
         List<Set<UUID>> spaces = new ArrayList<>();
- int answers = 0;
+        int answers = 0;
         long deadline = System.nanoTime() + firstNanos;
         try {
             for (int ended = 0; ended < registrars.length; ended++) {
@@ -61,7 +61,7 @@ final class TrackerCalls implements AutoCloseable {
                 if (answer != null) {
                     deadline = answers == 0 ? System.nanoTime() + USUAL_NANOS : deadline;
                     answers++;
- spaces.add(Hearsay.spaces(answer));
+                    spaces.add(Hearsay.spaces(answer));
                     answer.forEach(member -> members.merge(
                             member.info().id(), member, (a, b) -> a.since().isBefore(b.since()) ? b : a));
                 }
@@ -72,7 +72,10 @@ final class TrackerCalls implements AutoCloseable {
         open.forEach(call -> call.cancel(true));
         List<FoundMember> ordered = new ArrayList<>(members.values());
         ordered.sort(Registrations.ORDER);
-        return new Look(ordered, answers, spaces.stream().anyMatch(one -> spaces.stream().anyMatch(other -> Hearsay.areApart(one, other))));
+        return new Look(
+                ordered,
+                answers,
+                spaces.stream().anyMatch(one -> spaces.stream().anyMatch(other -> Hearsay.areApart(one, other))));
     }
 
     private static @Nullable List<FoundMember> answer(Future<List<FoundMember>> done) throws InterruptedException {

@@ -1,15 +1,15 @@
 package org.gridspace.discovery;
-import org.gridspace.vocabulary.HostPort;
-import org.gridspace.keys.Keys;
-import org.gridspace.keys.Membership;
-import org.gridspace.keys.StandingLine;
-import java.util.concurrent.TimeUnit;
 
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.gridspace.keys.Keys;
+import org.gridspace.keys.Membership;
 import org.gridspace.keys.NotAdmitted;
+import org.gridspace.keys.StandingLine;
+import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /** Asks one tracker once who it is, and keeps what is to be done otherwise the next time. Confined to one thread; made and told under the lock of the search. */

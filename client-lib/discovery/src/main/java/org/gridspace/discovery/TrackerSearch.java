@@ -149,7 +149,8 @@ final class TrackerSearch implements DiscoveryManagement, AutoCloseable {
     /** Looks for the trackers of which members tell, too; {@code areListed} if trackers have named those members. */
     synchronized void learnFrom(List<FoundMember> members, boolean areListed) {
         if (gossip != Gossip.NONE) {
-            Set<UUID> known = found.keySet().stream() .map(id -> new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
+            Set<UUID> known = found.keySet().stream()
+                    .map(id -> new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
                     .collect(Collectors.toSet());
             learn(Hearsay.listed(members, known), areListed);
             learn(Hearsay.named(members), false);

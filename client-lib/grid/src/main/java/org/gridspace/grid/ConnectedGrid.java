@@ -122,7 +122,9 @@ final class ConnectedGrid implements HostedGrid {
         try {
             InetAddress.getByName(address.host());
         } catch (UnknownHostException e) {
-            if (!options.remembers(address)) { throw new GridUnavailable("no such host: " + address.host(), e); }
+            if (!options.remembers(address)) {
+                throw new GridUnavailable("no such host: " + address.host(), e);
+            }
         }
         return connect(options.network(address), address.space(), options.limit());
     }

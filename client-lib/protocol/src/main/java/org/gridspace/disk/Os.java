@@ -49,7 +49,9 @@ public final class Os {
 
     /** How much more the disk of a folder could hold. Java's file stores need {@code /proc} on Linux. */
     public static long usableBytes(Path folder) throws IOException {
-        return name().equals("Linux") && !isLinux() ? folder.toFile().getUsableSpace() : Files.getFileStore(folder).getUsableSpace();
+        return name().equals("Linux") && !isLinux()
+                ? folder.toFile().getUsableSpace()
+                : Files.getFileStore(folder).getUsableSpace();
     }
 
     /** Whether files at that place have owner, group and others. Elsewhere they inherit who may use them, and a user's home is private. */

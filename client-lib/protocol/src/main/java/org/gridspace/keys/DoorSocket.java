@@ -1,6 +1,4 @@
 package org.gridspace.keys;
-import java.util.Objects;
-import java.util.HashSet;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -12,7 +10,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.security.cert.X509Certificate;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public class DoorSocket extends ServerSocket {
     private static final Logger LOG = System.getLogger(DoorSocket.class.getName());
     private static final int MOST_WAITING = 256;
- private static final int MOST_STAYING = 1_024;
+    private static final int MOST_STAYING = 1_024;
     private static final int LAST_WORDS_MILLIS = 1_000;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -38,9 +38,9 @@ public class DoorSocket extends ServerSocket {
     /** Those whose handshake goes on, the oldest first; guarded by itself. */
     private final Set<Socket> waiting = new LinkedHashSet<>();
     /** Standing lines; guarded by {@link #waiting}. */
- private final Set<Socket> staying = new HashSet<>();
+    private final Set<Socket> staying = new HashSet<>();
 
- /** Nothing stands for the end. */
+    /** Nothing stands for the end. */
     private final BlockingQueue<Optional<Socket>> admitted = new LinkedBlockingQueue<>();
 
     private boolean isOpened; // guarded by waiting
@@ -153,7 +153,8 @@ public class DoorSocket extends ServerSocket {
                     desk.saw(Objects.requireNonNull(Member.behind(socket.getInetAddress())));
                 }
                 own.refresh();
-                socket.getOutputStream().write(own.welcome(knock, Verdict.Kind.WELCOME, "").frame());
+                socket.getOutputStream()
+                        .write(own.welcome(knock, Verdict.Kind.WELCOME, "").frame());
             }
         } catch (IOException e) {
             LOG.log(Level.TRACE, "a standing line has ended", e);
@@ -225,7 +226,7 @@ public class DoorSocket extends ServerSocket {
         super.close();
         synchronized (waiting) {
             waiting.forEach(DoorSocket::drop);
- staying.forEach(DoorSocket::drop);
+            staying.forEach(DoorSocket::drop);
             admitted.forEach(each -> each.ifPresent(DoorSocket::drop));
             admitted.add(Optional.empty());
         }

@@ -1,10 +1,10 @@
 package org.gridspace.keys;
-import java.util.Objects;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Objects;
 import java.util.Optional;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.failure.PolicyDenied;
@@ -31,7 +31,10 @@ public final class Keys {
     /** Where the keys are, or would be: as the property or the variable says, else {@code ~/.gridspace/keys}; if there are none, those of the machine's node for who may read them. Empty if none are to be used. */
     public static Optional<KeyFolder> folder() {
         var shared = new KeyFolder(UserFolder.ofMachine().resolve(FOLDER));
-        return ownFolder().map(users -> named().isEmpty() && !UserFolder.isOwnNamed() && !users.hasKeys() && isUsable(shared) ? shared : users);
+        return ownFolder()
+                .map(users -> named().isEmpty() && !UserFolder.isOwnNamed() && !users.hasKeys() && isUsable(shared)
+                        ? shared
+                        : users);
     }
 
     /** The same without the machine's node: where new keys belong. */
@@ -39,7 +42,10 @@ public final class Keys {
         String named = named();
         return named.equals(NONE)
                 ? Optional.empty()
-                : Optional.of(new KeyFolder(named.isEmpty() ? UserFolder.own().resolve(FOLDER) : Path.of(named).toAbsolutePath()));
+                : Optional.of(new KeyFolder(
+                        named.isEmpty()
+                                ? UserFolder.own().resolve(FOLDER)
+                                : Path.of(named).toAbsolutePath()));
     }
 
     private static String named() {

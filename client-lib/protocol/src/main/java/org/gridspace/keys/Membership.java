@@ -1,5 +1,4 @@
 package org.gridspace.keys;
-import org.gridspace.disk.OwnFile;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -20,6 +19,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.gridspace.disk.OwnFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,7 +128,9 @@ public final class Membership {
         try {
             if (!verdict.revoked().isEmpty() && adopt(Revoked.read(verdict.revoked(), authority.getPublicKey()))) {
                 refresh();
-                if (revoked.text().equals(verdict.revoked()) && !folder.has(KeyFolder.OF_AUTHORITY) && !OwnFile.isLent(folder.path())) {
+                if (revoked.text().equals(verdict.revoked())
+                        && !folder.has(KeyFolder.OF_AUTHORITY)
+                        && !OwnFile.isLent(folder.path())) {
                     folder.write(KeyFolder.REVOKED, verdict.revoked());
                 }
             }

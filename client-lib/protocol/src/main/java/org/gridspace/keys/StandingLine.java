@@ -1,7 +1,8 @@
 package org.gridspace.keys;
-import org.gridspace.vocabulary.HostPort;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import org.gridspace.vocabulary.HostPort;
 
 /**
  * A connection to a tracker that stays, to ask by: as long as it answers, the tracker is the same process, and each answer brings a newer list of the revoked.
@@ -25,7 +26,7 @@ public final class StandingLine implements AutoCloseable {
             var knock = new Knock(Knock.Purpose.STAY, keys.revoked().number(), "");
             if (socket.isConnected()) {
                 keys.refresh();
- keys.renewal().ifDue(tracker);
+                keys.renewal().ifDue(tracker);
                 socket.setSoTimeout(timeoutMillis);
                 keys.hear(socket.ask(knock));
             } else {

@@ -41,7 +41,7 @@ public final class KeysInitCommand extends GridCommand {
         out().println(
                         OwnKeys.hasNode()
                                 ? "next: gridspace keys issue NAME --role node"
-                                : "next: gridspace tracker --host ADDRESS, then gridspace keys issue NAME --role ROLE");
+                                : "next: gridspace node, or gridspace tracker --host ADDRESS; then gridspace keys issue NAME --role ROLE");
         return ExitCode.DONE.number();
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.console.command;
 
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -7,6 +8,7 @@ import org.gridspace.console.node.Plan;
 import org.gridspace.discovery.Gossip;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.server.host.Keeping;
 import org.gridspace.server.host.SpaceHostConfig;
 import org.gridspace.tracker.relay.Relay;
 import org.gridspace.vocabulary.HostPort;
@@ -106,6 +108,9 @@ final class NodeOptions {
     /** What they say; looks no name up. */
     Plan plan() {
         Function<GridNetwork, WorkerConfig> config = worker.config();
+        worker.policy().filter(file -> !Files.isRegularFile(file)).ifPresent(file -> {
+            throw Misuse.of("no policy file " + file);
+        });
         long logBytes = Misuse.checking("--log-size", MachineMemory::parse).apply(logSize);
         if (logBytes < LEAST_LOG_BYTES) {
             throw Misuse.of("--log-size is 1k or more");
@@ -144,6 +149,10 @@ final class NodeOptions {
             Misuse.told(() -> new SpaceHostConfig(name, GridNetwork.loopback(), 0, 0));
         }
         var hosting = new Plan.Hosting(name, PortOption.check("--port", port), keeping.keeping());
+        Keeping kept = hosting.keeping();
+        if (kept != null && Files.isRegularFile(kept.directory())) {
+            throw Misuse.of("--data " + kept.directory() + " is a file, and no folder");
+        }
         return NONE.equals(name) ? null : hosting;
     }
 

@@ -45,7 +45,9 @@ abstract class NodeOrderCommand extends GridCommand {
     /** Fails if the answers show that the order isn't carried out. */
     void requireDone(List<Map<String, String>> nodes) {
         if (nodes.stream().anyMatch(node -> !node.containsKey("pid"))) {
-            throw new CommandFailed(ExitCode.UNREACHABLE, "the node of a further grid doesn't answer; it finds its orders when it starts");
+            throw new CommandFailed(
+                    ExitCode.UNREACHABLE,
+                    "the node of a further grid doesn't answer; it finds its orders when it starts");
         }
     }
 

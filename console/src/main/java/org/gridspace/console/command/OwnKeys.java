@@ -1,5 +1,4 @@
 package org.gridspace.console.command;
-import java.util.Optional;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -9,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.gridspace.console.node.Control;
 import org.gridspace.console.node.NodeFiles;
 import org.gridspace.console.outcome.CommandFailed;
@@ -56,7 +56,8 @@ final class OwnKeys {
         return authority;
     }
 
-    private static KeyFolder used(Optional<KeyFolder> folder) { return folder.orElseThrow(() -> Misuse.of(Keys.VARIABLE + " says that no keys are to be used"));
+    private static KeyFolder used(Optional<KeyFolder> folder) {
+        return folder.orElseThrow(() -> Misuse.of(Keys.VARIABLE + " says that no keys are to be used"));
     }
 
     /** Lets this user's node take new keys in, and says so; or says that the machine's node won't. */

@@ -44,7 +44,10 @@ final class Registration {
         if (mayBeUp(network) && registered.await(PATIENCE)) {
             return;
         }
-        LOG.warn("no tracker answers {} yet; listening, and going on trying", GridSearch.where(network));
+        LOG.warn(
+                "no tracker answers {}{} yet; listening, and going on trying",
+                GridSearch.where(network),
+                GridSearch.norPeers(network));
     }
 
     /**
@@ -92,7 +95,9 @@ final class Registration {
     }
 
     private static boolean mayBeUp(GridNetwork network) {
-        return network.trackers().isEmpty() || network.trackers().stream().anyMatch(Registration::listens);
+        return network.trackers().isEmpty()
+                || !GridSearch.norPeers(network).isEmpty()
+                || network.trackers().stream().anyMatch(Registration::listens);
     }
 
     private static boolean listens(TrackerAddress tracker) {

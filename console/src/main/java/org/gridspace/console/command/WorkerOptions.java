@@ -3,6 +3,7 @@ package org.gridspace.console.command;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.gridspace.discovery.GridNetwork;
@@ -76,6 +77,11 @@ final class WorkerOptions {
         String size = memory;
         WorkerConfig config = size == null ? counted : Misuse.told(() -> counted.withMemory(MachineMemory.parse(size)));
         return config::in;
+    }
+
+    /** The policy file, if one is named. */
+    Optional<Path> policy() {
+        return Optional.ofNullable(policy);
     }
 
     private @Nullable SandboxLevel level() {

@@ -34,7 +34,7 @@ public final class Node implements AutoCloseable {
     private static final long LOOK_MILLIS = 1_000;
     private static final long ADDRESS_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long SETTLED_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
- private static final long EMPTY_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long EMPTY_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final Duration FURTHER = Duration.ofSeconds(30);
 
     private final NodeFiles files;
@@ -52,11 +52,11 @@ public final class Node implements AutoCloseable {
     private Plan plan; // guarded by this, as all below
     private String settingsStamp;
     private String seenStamp = "";
- private long seenNanos = System.nanoTime();
- private String keysStamp;
+    private long seenNanos = System.nanoTime();
+    private String keysStamp;
     private long addressNanos = System.nanoTime();
- private long lastDone = -1;
- private long tidiedDone = -1;
+    private long lastDone = -1;
+    private long tidiedDone = -1;
 
     /** Where a plan comes from. */
     public interface Settings {
@@ -133,7 +133,8 @@ public final class Node implements AutoCloseable {
 
     /** A glance costs next to nothing. */
     private synchronized boolean isDue() {
-        return System.nanoTime() - addressNanos > ADDRESS_NANOS || !stamp(settings.file()).equals(settingsStamp);
+        return System.nanoTime() - addressNanos > ADDRESS_NANOS
+                || !stamp(settings.file()).equals(settingsStamp);
     }
 
     /** Gives memory back once after each time of work: Java collects nothing while it has nothing to do. */
@@ -162,7 +163,8 @@ public final class Node implements AutoCloseable {
         try {
             station.keep(plan, orders);
             keepFurther();
- tidy(); } catch (IOException | RuntimeException e) {
+            tidy();
+        } catch (IOException | RuntimeException e) {
             complain(Failure.of(e).line());
         }
         isReady = true;

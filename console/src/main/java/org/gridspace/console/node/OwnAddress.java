@@ -1,5 +1,4 @@
 package org.gridspace.console.node;
-import java.util.Optional;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +10,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.vocabulary.HostPort;
 

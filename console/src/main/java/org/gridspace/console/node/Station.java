@@ -1,9 +1,9 @@
 package org.gridspace.console.node;
-import java.net.BindException;
 
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.BindException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
@@ -44,8 +44,8 @@ final class Station implements AutoCloseable {
     private final @Nullable Membership keys;
     private final @Nullable Authority authority;
     private final GridNetwork network;
- private final String awaited;
- private String host = GridNetwork.LOOPBACK;
+    private final String awaited;
+    private String host = GridNetwork.LOOPBACK;
     private final Part<TrackerServer> tracker = new Part<>("tracker", TrackerServer::hasEnded);
     private final Part<Relay> relay = new Part<>("relay");
     private final Part<SpaceHost> space = new Part<>("space", SpaceHost::isEnding);
@@ -83,20 +83,28 @@ final class Station implements AutoCloseable {
             return known.isEmpty() ? Optional.of(OwnAddress.first()) : known.filter(OwnAddress::isOuter);
         }
         List<HostPort> others = Stream.concat(
-                        Stream.concat(TrackerAddress.ofKeys().stream(), plan.trackers().stream()).map(at -> new HostPort(at.host(), at.port())),
+                        Stream.concat(TrackerAddress.ofKeys().stream(), plan.trackers().stream())
+                                .map(at -> new HostPort(at.host(), at.port())),
                         plan.peers().stream())
                 .toList();
-        return others.isEmpty() && !OwnAddress.isOuter(host) ? Optional.of(OwnAddress.first()) : OwnAddress.toward(others);
+        return others.isEmpty() && !OwnAddress.isOuter(host)
+                ? Optional.of(OwnAddress.first())
+                : OwnAddress.toward(others);
     }
 
     /** Where members were told that the authority is: it waits for that address, and takes no other by itself. */
     private Optional<String> knownAt() throws IOException {
-        return TrackerAddress.ofKeys().stream().map(TrackerAddress::host).filter(at -> !at.equals(GridNetwork.LOOPBACK)).findFirst();
+        return TrackerAddress.ofKeys().stream()
+                .map(TrackerAddress::host)
+                .filter(at -> !at.equals(GridNetwork.LOOPBACK))
+                .findFirst();
     }
 
     /** Whether it has to make way for one at another address. A machine that has lost its network waits for it. */
     boolean hasMoved(Plan plan) throws IOException {
-        return address(plan).filter(now -> !now.equals(host) && OwnAddress.isOuter(now)).isPresent();
+        return address(plan)
+                .filter(now -> !now.equals(host) && OwnAddress.isOuter(now))
+                .isPresent();
     }
 
     private int trackerPort(Plan plan) {
@@ -139,8 +147,10 @@ final class Station implements AutoCloseable {
         worker.keep(
                 config == null ? null : List.of(config, Node.stamp(config.policy())),
                 () -> WorkerNode.start(Objects.requireNonNull(config), isPaused()));
-        synchronized (this) { pause(isPaused); }
- tell();
+        synchronized (this) {
+            pause(isPaused);
+        }
+        tell();
     }
 
     private boolean has(Role role) {
@@ -156,7 +166,8 @@ final class Station implements AutoCloseable {
         int http = port == TrackerAddress.DEFAULT_PORT ? TrackerConfig.DEFAULT_HTTP_PORT : 0;
         TrackerServer started = TrackerServer.start(
                 new TrackerConfig(network.host(), port, http, null, groups, network.insecureNetwork()), authority);
-        if (authority != null && awaited.isEmpty()) { authority.servedAt(started.address());
+        if (authority != null && awaited.isEmpty()) {
+            authority.servedAt(started.address());
         }
         started.introduceTo(trackers, network.insecureNetwork());
         return started;
@@ -241,8 +252,10 @@ final class Station implements AutoCloseable {
                 hosted.map(its -> its.address().name()).orElse(""),
                 keys == null ? "" : keys.folder().path().toString(),
                 network.insecureNetwork(),
- keys != null || network.insecureNetwork() || worker.running().filter(WorkerNode::takesStrangers).isPresent());
- List<Object> now = List.of(card, offered, hosted);
+                keys != null
+                        || network.insecureNetwork()
+                        || worker.running().filter(WorkerNode::takesStrangers).isPresent());
+        List<Object> now = List.of(card, offered, hosted);
         if (!now.equals(told)) {
             hosted.ifPresent(its -> its.tell(Map.of(NodeCard.ATTRIBUTE, name(), Relay.ATTRIBUTE, offered)));
             card.write(home);
@@ -317,8 +330,12 @@ final class Station implements AutoCloseable {
         if (!has(Role.WORKER)) {
             status.add("worker", "none, as its keys lack the role worker");
         }
+        network.gossip().refusal().ifPresent(why -> status.add("problems", why));
         if (!awaited.isEmpty()) {
-            status.add("problems", "members look for the tracker at " + awaited + ", which this machine doesn't have now; the setting host moves it");
+            status.add(
+                    "problems",
+                    "members look for the tracker at " + awaited
+                            + ", which this machine doesn't have now; the setting host moves it");
         }
         Stream.of(tracker, relay, space, line, worker).forEach(part -> status.add("problems", part.problem()));
     }

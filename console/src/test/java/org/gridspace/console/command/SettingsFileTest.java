@@ -61,7 +61,10 @@ class SettingsFileTest {
 
     @Test
     void read_relativePath_isFromWhereTheFileIs() throws IOException {
-        assertThat(worker(read("policy = mine.policy")).policy()).isEqualTo(folder.resolve("mine.policy"));
+        assertThatThrownBy(() -> read("policy = mine.policy")).hasMessageContaining("node.conf:1: no policy file");
+        Path mine = Files.createFile(folder.resolve("mine.policy"));
+
+        assertThat(worker(read("policy = mine.policy")).policy()).isEqualTo(mine);
     }
 
     @ParameterizedTest

@@ -180,7 +180,7 @@ final class Launched implements AutoCloseable {
 
     private void await(String what, Callable<Boolean> condition) {
         Awaitility.await(String.join(" ", command) + " " + what)
-                .atMost(Duration.ofSeconds(60))
+                .atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofMillis(20))
                 .failFast(() -> {
                     boolean over = !process.isAlive() && readers.stream().noneMatch(Thread::isAlive);

@@ -113,12 +113,13 @@ class PackagedGridTest {
         home.signal("TERM");
         assertThat(home.awaitExit(Launched.LONGEST)).isZero();
         Launched again = start(behind, "exec gridspace node");
- again.awaitReady();
+        again.awaitReady();
         assertThat(outcome(job(behind, 2)))
                 .as("with the tracker and its relay gone")
                 .isEqualTo("workers 2");
 
-        for (Launched node : List.of(box, again)) { // a user whose number has processes isn't removed, and these machines share theirs
+        for (Launched node : List.of(
+                box, again)) { // a user whose number has processes isn't removed, and these machines share theirs
             node.signal("TERM");
             node.awaitExit(Launched.LONGEST);
         }

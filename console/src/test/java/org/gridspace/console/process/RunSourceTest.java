@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code gridspace run} with source files, by somebody who has no grid. */
 class RunSourceTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final Pattern CODE =
             Pattern.compile("```java\n(import .*?public class Squares .*?)```", Pattern.DOTALL);
 

@@ -73,7 +73,14 @@ public final class RelayLine implements AutoCloseable {
             long pause = 0;
             while (!own.equals(reached) && !closed.await(pause, TimeUnit.SECONDS)) {
                 boolean hasAnswered = relays.get().stream().anyMatch(this::use);
-                pause = hasAnswered ? 1 : Math.min(Math.max(1, 2 * pause), LONGEST_PAUSE_SECONDS);
+                if (!hasAnswered && pause == 0 && isNeeded) {
+                    LOG.log(
+                            Level.WARNING,
+                            "No relay answers at " + relays.get()
+                                    + ", so others can't reach this host yet; still trying");
+                }
+                // Clients that have come through a relay wait for half a minute.
+                pause = hasAnswered || lastPort != 0 ? 1 : Math.min(Math.max(1, 2 * pause), LONGEST_PAUSE_SECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

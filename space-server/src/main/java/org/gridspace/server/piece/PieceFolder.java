@@ -1,5 +1,4 @@
 package org.gridspace.server.piece;
-import org.gridspace.disk.Os;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.disk.FileClaim;
+import org.gridspace.disk.Os;
 import org.jspecify.annotations.Nullable;
 
 /** Where a host's pieces are: in its own directory, or, if it has none, in a temporary folder that goes with the process, or with the next one if that was killed. Thread-safe. */

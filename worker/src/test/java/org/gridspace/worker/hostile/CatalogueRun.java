@@ -1,8 +1,4 @@
 package org.gridspace.worker.hostile;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.ExecutionException;
-import org.gridspace.failure.GridUnavailable;
-import java.util.concurrent.TimeoutException;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,9 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.gridspace.failure.GridUnavailable;
 import org.gridspace.worker.hostile.Line.Outcome;
 import org.gridspace.worker.sandbox.SandboxLevel;
 
@@ -28,7 +28,7 @@ public final class CatalogueRun {
 
     private final Path folder;
     private final byte[] library;
- private final AtomicInteger made = new AtomicInteger();
+    private final AtomicInteger made = new AtomicInteger();
 
     private CatalogueRun(Path folder) throws IOException {
         this.folder = folder;

@@ -1,11 +1,9 @@
 package org.gridspace.worker.hostile;
-import java.util.stream.Collectors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.worker.Compiling;
 import org.gridspace.worker.hostile.Attack.Aim;
@@ -78,7 +77,8 @@ class HostileCatalogueTest {
         String[] arguments =
                 Stream.concat(Stream.of(home.toString()), Stream.of(more)).toArray(String[]::new);
         Path errors = Path.of("target", "catalogue-" + home.getFileName() + ".err");
-        var builder = new ProcessBuilder(user.java(options, CatalogueRun.class, arguments)).redirectError(errors.toFile());
+        var builder =
+                new ProcessBuilder(user.java(options, CatalogueRun.class, arguments)).redirectError(errors.toFile());
         builder.environment().put(Targets.SECRET_NAME, Targets.SECRET);
         try {
             Process process = builder.start();

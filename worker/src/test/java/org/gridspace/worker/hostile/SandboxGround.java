@@ -1,7 +1,4 @@
 package org.gridspace.worker.hostile;
-import org.gridspace.failure.DeathCertificate;
-import java.util.concurrent.ExecutionException;
-import org.gridspace.failure.TaskFailed;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,8 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SandboxGround implements AutoCloseable {
     private static final int SECONDS = 60;
- private static final int MOST_ATTEMPTS = 8;
+    private static final int MOST_ATTEMPTS = 8;
     private static final String SPACE = "catalogue";
 
     /** Open something, look, and close it. */
@@ -55,7 +55,8 @@ final class SandboxGround implements AutoCloseable {
         judge = new Judge(level);
         victims = Victims.start(folder);
         Path policy = Files.writeString(folder.resolve("catalogue.policy"), terms.policy(level));
-        tracker = TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of(SPACE), false)); // no worker of the public group comes
+        tracker = TrackerServer.start(new TrackerConfig(
+                GridNetwork.LOOPBACK, 0, 0, null, List.of(SPACE), false)); // no worker of the public group comes
         GridNetwork network = GridNetwork.loopback(tracker.address());
         space = TestSpace.start(network, SPACE);
         worker = WorkerNode.start(
@@ -121,7 +122,10 @@ final class SandboxGround implements AutoCloseable {
                 return job.submit(new Harmless(number)).get(SECONDS, TimeUnit.SECONDS);
             } catch (ExecutionException e) {
                 boolean isOutOfTime = e.getCause() instanceof TaskFailed failed
-                        && failed.certificate().flatMap(DeathCertificate::limit).filter(limit -> limit.endsWith("-time")).isPresent();
+                        && failed.certificate()
+                                .flatMap(DeathCertificate::limit)
+                                .filter(limit -> limit.endsWith("-time"))
+                                .isPresent();
                 if (!isOutOfTime || attempt == MOST_ATTEMPTS) {
                     throw e;
                 }
