@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -39,6 +40,7 @@ import org.gridspace.console.command.WithExamples;
 import org.gridspace.console.command.WithFooter;
 import org.gridspace.console.command.WorkerCommand;
 import org.gridspace.console.command.WriteCommand;
+import org.gridspace.console.node.Control;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.Failure;
 import picocli.CommandLine;
@@ -94,6 +96,10 @@ public final class Gridspace implements Runnable {
         }
         if (System.getProperty(CLIENT_NAME) == null && args.length > 0) {
             System.setProperty(CLIENT_NAME, "gridspace-" + args[0]);
+        }
+        if (List.of(List.of("node", "pause"), List.of("node", "pause", "--json"))
+                .contains(List.of(args))) {
+            Control.pauseAtOnce();
         }
         var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);

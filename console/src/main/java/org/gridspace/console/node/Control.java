@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -32,7 +33,7 @@ import org.gridspace.disk.OwnFile;
  * answer a text. Thread-safe; a thread for each caller.
  */
 public final class Control implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(Control.class.getName());
+
     private static final int REQUEST_MILLIS = 2_000;
     private static final int MOST_CALLERS = 32;
     private static final int SECRET_BYTES = 32;
@@ -64,6 +65,11 @@ public final class Control implements AutoCloseable {
         start(this::accept);
     }
 
+    /** Not for who gives orders: setting the log up takes longer than they do. */
+    private static Logger log() {
+        return System.getLogger(Control.class.getName());
+    }
+
     private static void start(Runnable task) {
         var thread = new Thread(task, "gridspace-orders");
         thread.setDaemon(true);
@@ -77,7 +83,7 @@ public final class Control implements AutoCloseable {
                 callers.acquireUninterruptibly();
                 start(() -> serve(socket));
             } catch (IOException e) {
-                LOG.log(Level.TRACE, "Nobody was accepted", e);
+                log().log(Level.TRACE, "Nobody was accepted", e);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50)); // as when there are too many open files
             }
         }
@@ -91,11 +97,22 @@ public final class Control implements AutoCloseable {
                 socket.getOutputStream().write(node.obey(in.readUTF()).getBytes(UTF_8));
             }
         } catch (IOException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "An order came to nothing", e);
+            log().log(Level.DEBUG, "An order came to nothing", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             callers.release();
+        }
+    }
+
+    /** Pauses this machine's node ahead of the command that is to do it: reading a command line takes seconds while tasks have all processors. */
+    public static void pauseAtOnce() {
+        try {
+            for (Path home : NodeCard.running().stream().limit(1).toList()) {
+                order(new NodeFiles(home), "pause", Duration.ofSeconds(2));
+            }
+        } catch (IOException e) {
+            // the command finds the same, and says it
         }
     }
 

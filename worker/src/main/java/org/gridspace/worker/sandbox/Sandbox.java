@@ -251,6 +251,7 @@ public final class Sandbox implements AutoCloseable {
 
     /** Whether blank children are kept ready; if not, those that are end. */
     public void keepSpares(boolean are) {
+        pool.setMaxIdle(are ? capacity.total() : 0); // or each child that ends gets a successor
         pool.setMinIdle(are ? capacity.spares() : 0);
         inBackground(are ? this::fill : pool::clear);
     }
