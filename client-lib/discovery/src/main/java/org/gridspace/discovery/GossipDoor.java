@@ -16,12 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.gridspace.keys.DoorSocket;
 import org.gridspace.keys.GridSockets;
 import org.gridspace.keys.MemberSocket;
+import org.gridspace.keys.Sockets;
 import org.gridspace.vocabulary.HostPort;
 
 /**
@@ -49,7 +49,7 @@ final class GossipDoor implements AutoCloseable {
         this.listening = listen(network);
         this.door = new Door(new HostPort(network.advertisedHost(), listening.getLocalPort()), circle);
         this.answer = answer;
-        threads.newThread(this::accept).start();
+        threads.newThread(() -> Sockets.acceptAll(listening, this::receive)).start();
     }
 
     private static ServerSocket listen(GridNetwork network) throws IOException {
@@ -65,19 +65,11 @@ final class GossipDoor implements AutoCloseable {
         return door;
     }
 
-    private void accept() {
-        while (!listening.isClosed()) {
-            try {
-                Socket socket = listening.accept();
-                if (callers.tryAcquire()) {
-                    threads.newThread(() -> serve(socket)).start();
-                } else {
-                    socket.close();
-                }
-            } catch (IOException e) {
-                LOG.log(Level.DEBUG, "Nobody was accepted", e);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50)); // as when there are too many open files
-            }
+    private void receive(Socket socket) {
+        if (callers.tryAcquire()) {
+            threads.newThread(() -> serve(socket)).start();
+        } else {
+            Sockets.drop(socket);
         }
     }
 
@@ -128,11 +120,11 @@ final class GossipDoor implements AutoCloseable {
     /** One limit for reading and writing, however slowly the other side does either. */
     private static void closeInTime(Socket socket) {
         CompletableFuture.delayedExecutor(EXCHANGE_SECONDS, TimeUnit.SECONDS, Runnable::run)
-                .execute(() -> DoorSocket.drop(socket));
+                .execute(() -> Sockets.drop(socket));
     }
 
     @Override
     public void close() {
-        DoorSocket.drop(listening);
+        Sockets.drop(listening);
     }
 }

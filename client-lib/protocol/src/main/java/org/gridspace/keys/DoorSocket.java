@@ -1,6 +1,5 @@
 package org.gridspace.keys;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.System.Logger;
@@ -111,7 +110,7 @@ public class DoorSocket extends ServerSocket {
                 if (waiting.size() >= MOST_WAITING) {
                     Socket oldest = waiting.iterator().next();
                     waiting.remove(oldest);
-                    drop(oldest);
+                    Sockets.drop(oldest);
                 }
                 waiting.add(socket);
             }
@@ -133,7 +132,7 @@ public class DoorSocket extends ServerSocket {
                 } else if (isIn && purpose == Knock.Purpose.STAY && staying.size() < MOST_STAYING) {
                     staying.add(socket);
                 } else {
-                    drop(socket);
+                    Sockets.drop(socket);
                 }
             }
         }
@@ -212,22 +211,13 @@ public class DoorSocket extends ServerSocket {
         return authority.renew(own.unrevoked(old), old.getPublicKey());
     }
 
-    /** Closes a socket, for whoever can do nothing about one that doesn't close. */
-    public static void drop(Closeable socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "a socket didn't close", e);
-        }
-    }
-
     @Override
     public void close() throws IOException {
         super.close();
         synchronized (waiting) {
-            waiting.forEach(DoorSocket::drop);
-            staying.forEach(DoorSocket::drop);
-            admitted.forEach(each -> each.ifPresent(DoorSocket::drop));
+            waiting.forEach(Sockets::drop);
+            staying.forEach(Sockets::drop);
+            admitted.forEach(each -> each.ifPresent(Sockets::drop));
             admitted.add(Optional.empty());
         }
     }

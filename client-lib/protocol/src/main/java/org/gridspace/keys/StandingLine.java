@@ -42,6 +42,6 @@ public final class StandingLine implements AutoCloseable {
 
     @Override
     public void close() {
-        DoorSocket.drop(socket);
+        Sockets.drop(socket);
     }
 }

@@ -27,6 +27,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.disk.FileClaim;
 import org.gridspace.disk.OwnFile;
+import org.gridspace.keys.Sockets;
 
 /**
  * Both ends of the line for orders: a port on loopback, and a secret in a file that only the node's users can read. A request is the secret and an order, the
@@ -62,7 +63,10 @@ public final class Control implements AutoCloseable {
                         .putInt(listening.getLocalPort())
                         .put(secret)
                         .array());
-        start(this::accept);
+        start(() -> Sockets.acceptAll(listening, socket -> {
+            callers.acquireUninterruptibly();
+            start(() -> serve(socket));
+        }));
     }
 
     /** Not for who gives orders: setting the log up takes longer than they do. */
@@ -74,19 +78,6 @@ public final class Control implements AutoCloseable {
         var thread = new Thread(task, "gridspace-orders");
         thread.setDaemon(true);
         thread.start();
-    }
-
-    private void accept() {
-        while (!listening.isClosed()) {
-            try {
-                Socket socket = listening.accept();
-                callers.acquireUninterruptibly();
-                start(() -> serve(socket));
-            } catch (IOException e) {
-                log().log(Level.TRACE, "Nobody was accepted", e);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50)); // as when there are too many open files
-            }
-        }
     }
 
     private void serve(Socket socket) {

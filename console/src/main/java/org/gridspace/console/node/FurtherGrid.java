@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.keys.DoorSocket;
 import org.gridspace.keys.Keys;
+import org.gridspace.keys.Sockets;
 
 /** The node for one more grid: a process of its own, as a process has one member's keys. It ends with its standard input, and so with this one. Thread-safe. */
 final class FurtherGrid implements AutoCloseable {
@@ -34,7 +34,7 @@ final class FurtherGrid implements AutoCloseable {
 
     /** Tells it to end; {@link #close} waits for that. */
     void beginClose() {
-        DoorSocket.drop(process.getOutputStream());
+        Sockets.drop(process.getOutputStream());
     }
 
     @Override

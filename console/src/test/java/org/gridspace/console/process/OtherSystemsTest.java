@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.gridspace.disk.Os;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ class OtherSystemsTest {
     @BeforeEach
     void unpack() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can make such systems");
+        Os.setMode(folder, "rwxr-xr-x"); // root's children are other users
         Files.copy(
                 LAUNCHER,
                 Files.createDirectory(folder.resolve("bin")).resolve("gridspace"),
@@ -71,6 +73,19 @@ class OtherSystemsTest {
                             () -> assertThat(String.join("\n", bare.err()))
                                     .contains(
                                             "refusing strangers' (only Linux has the walls and limits that hold them, and this is Linux without /proc)"));
+        }
+    }
+
+    @Test
+    void sandbox_withTheKernelsSettingsReadOnlyAsInAContainer_isFull() throws Exception {
+        try (Launched explain = Launched.shell(
+                List.of("unshare", "--mount"),
+                "mount --bind -o ro /proc/sys /proc/sys && JAVA_HOME=%s exec %s/bin/gridspace policy explain"
+                        .formatted(System.getProperty("java.home"), folder))) {
+            assertThat(explain.awaitExit(Launched.LONGEST))
+                    .as("%s", explain.err())
+                    .isZero();
+            assertThat(String.join("\n", explain.out())).containsIgnoringCase("level full");
         }
     }
 

@@ -15,10 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.gridspace.keys.DoorSocket;
 import org.gridspace.keys.Keyless;
 import org.gridspace.keys.MemberSocket;
+import org.gridspace.keys.Sockets;
 
 /** A relay's port for one host. A client that begins with TLS there waits until the host comes with the ticket for it. Thread-safe; a thread for each who comes. */
 final class LentPort implements AutoCloseable {
@@ -47,20 +46,14 @@ final class LentPort implements AutoCloseable {
 
     /** Accepts until it's closed. */
     void accept() {
-        while (!listening.isClosed()) {
-            try {
-                Socket socket = listening.accept();
-                if (hasRoom(socket.getInetAddress())) {
-                    inside.add(socket);
-                    Pipes.start(() -> receive(socket));
-                } else {
-                    socket.close();
-                }
-            } catch (IOException e) {
-                LOG.log(Level.TRACE, "Nobody was accepted", e);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50)); // as when there are too many open files
+        Sockets.acceptAll(listening, socket -> {
+            if (hasRoom(socket.getInetAddress())) {
+                inside.add(socket);
+                Pipes.start(() -> receive(socket));
+            } else {
+                Sockets.drop(socket);
             }
-        }
+        });
     }
 
     /** The host's own address has room beyond that of all others, or it couldn't fetch them. */
@@ -95,7 +88,7 @@ final class LentPort implements AutoCloseable {
         } finally {
             inside.remove(socket);
             if (!isFetching) {
-                DoorSocket.drop(socket);
+                Sockets.drop(socket);
             }
         }
     }
@@ -130,8 +123,8 @@ final class LentPort implements AutoCloseable {
 
     @Override
     public void close() {
-        DoorSocket.drop(listening);
-        DoorSocket.drop(host);
-        inside.forEach(DoorSocket::drop);
+        Sockets.drop(listening);
+        Sockets.drop(host);
+        inside.forEach(Sockets::drop);
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import org.gridspace.keys.DoorSocket;
+import org.gridspace.keys.Sockets;
 
 /** Passes bytes on between pairs of sockets, within one rate for all of them. Thread-safe. */
 final class Pipes implements AutoCloseable {
@@ -52,7 +52,7 @@ final class Pipes implements AutoCloseable {
         } finally {
             for (Socket socket : List.of(one, other)) {
                 open.remove(socket);
-                DoorSocket.drop(socket);
+                Sockets.drop(socket);
             }
         }
     }
@@ -73,11 +73,11 @@ final class Pipes implements AutoCloseable {
             }
             to.shutdownOutput();
             CompletableFuture.delayedExecutor(LAST_BYTES_SECONDS, TimeUnit.SECONDS, Runnable::run)
-                    .execute(() -> DoorSocket.drop(to));
+                    .execute(() -> Sockets.drop(to));
         } catch (IOException e) {
             LOG.log(Level.TRACE, "A connection has broken", e);
-            DoorSocket.drop(from);
-            DoorSocket.drop(to);
+            Sockets.drop(from);
+            Sockets.drop(to);
         }
     }
 
@@ -97,6 +97,6 @@ final class Pipes implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        open.forEach(DoorSocket::drop);
+        open.forEach(Sockets::drop);
     }
 }

@@ -19,6 +19,7 @@ import org.gridspace.keys.DoorSocket;
 import org.gridspace.keys.Keys;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberSocket;
+import org.gridspace.keys.Sockets;
 import org.gridspace.vocabulary.HostPort;
 
 /** Lends ports to the hosts of its grid, and tells them whether they need one. Thread-safe. */
@@ -60,7 +61,7 @@ public final class Relay implements AutoCloseable {
             throw new IllegalArgumentException("a relay is for a grid with keys");
         }
         var relay = new Relay(DoorSocket.at(host, port), requireRate(bytesPerSecond));
-        Pipes.start(relay::accept);
+        Pipes.start(() -> Sockets.acceptAll(relay.door, socket -> Pipes.start(() -> relay.serve(socket))));
         return relay;
     }
 
@@ -103,17 +104,6 @@ public final class Relay implements AutoCloseable {
     /** Bytes so far. */
     public long passed() {
         return pipes.passed();
-    }
-
-    private void accept() {
-        try {
-            while (true) {
-                Socket socket = door.accept();
-                Pipes.start(() -> serve(socket));
-            }
-        } catch (IOException e) {
-            LOG.log(Level.TRACE, "Closed", e);
-        }
     }
 
     private void serve(Socket socket) {
@@ -191,7 +181,7 @@ public final class Relay implements AutoCloseable {
 
     @Override
     public void close() {
-        DoorSocket.drop(door);
+        Sockets.drop(door);
         lent.keySet().forEach(LentPort::close);
         pipes.close();
     }

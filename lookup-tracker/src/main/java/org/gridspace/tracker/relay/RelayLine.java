@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gridspace.failure.PolicyDenied;
-import org.gridspace.keys.DoorSocket;
 import org.gridspace.keys.GridSockets;
 import org.gridspace.keys.MemberSocket;
+import org.gridspace.keys.Sockets;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -171,7 +171,7 @@ public final class RelayLine implements AutoCloseable {
         closed.countDown();
         Socket open = line;
         if (open != null) {
-            DoorSocket.drop(open);
+            Sockets.drop(open);
         }
         pipes.close();
     }
