@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.rmi.ConnectException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -124,7 +127,10 @@ class SpaceFeedTest {
                 new SpaceServerConfig("full", GridNetwork.LOOPBACK, 0, UUID.randomUUID(), Limits.standard()),
                 (replica, thread, port) -> new FullLog(replica),
                 Standing.UNHEARD);
-        master = SpaceClient.connect(server.address());
+        // A JVM that has just started can take longer for its first answer than a client waits.
+        master = await().atMost(Duration.ofSeconds(50))
+                .ignoreException(ConnectException.class)
+                .until(() -> SpaceClient.connect(server.address()), Objects::nonNull);
         feed = new SpaceFeed(server.address(), line, job -> {}, JAVA_21, List.of(), Holds.of(HOLD_MILLIS), null);
     }
 

@@ -45,6 +45,7 @@ public final class GridSockets extends SocketFactory implements Serializable {
                         super.connect(place, timeoutMillis);
                         try {
                             knock(keys, keys.knock(""), mustServe, HANDSHAKE_MILLIS);
+                            keys.lasting().add(this);
                         } catch (IOException e) {
                             close();
                             throw e;

@@ -91,6 +91,9 @@ public final class Keys {
 
     /** Looks into the folder again when next asked: for a process that has closed all its connections. */
     public static synchronized void forget() {
+        if (own != null) {
+            own.lasting().dropStranded();
+        }
         own = null;
         isSettled = false;
     }

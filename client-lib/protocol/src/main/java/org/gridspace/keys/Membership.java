@@ -34,6 +34,7 @@ public final class Membership {
     private final KeyPair key;
     private final X509Certificate authority;
     private final Renewal renewal = new Renewal(this);
+    private final LastingSockets lasting = new LastingSockets();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Shown shown;
     private volatile Revoked revoked = Revoked.NOBODY;
@@ -178,6 +179,10 @@ public final class Membership {
     /** By this machine's clock. */
     public Instant now() {
         return clock.instant();
+    }
+
+    LastingSockets lasting() {
+        return lasting;
     }
 
     PrivateKey privateKey() {

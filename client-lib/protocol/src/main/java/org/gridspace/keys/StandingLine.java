@@ -36,6 +36,7 @@ public final class StandingLine implements AutoCloseable {
             return true;
         } catch (IOException e) {
             close();
+            keys.lasting().dropStranded();
             return false;
         }
     }

@@ -35,6 +35,10 @@ public final class Node implements AutoCloseable {
     private static final long ADDRESS_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long SETTLED_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
     private static final long EMPTY_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** To collect a larger one would stop its space for too long. */
+    private static final long SMALL_HEAP = 512 << 20;
+
     private static final Duration FURTHER = Duration.ofSeconds(30);
 
     private final NodeFiles files;
@@ -142,7 +146,9 @@ public final class Node implements AutoCloseable {
         long done = station.done();
         if (done == lastDone && done != tidiedDone && station.isEmpty()) {
             tidiedDone = done;
-            System.gc();
+            if (Runtime.getRuntime().totalMemory() <= SMALL_HEAP) {
+                System.gc();
+            }
         }
         lastDone = done;
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -65,6 +66,18 @@ class PackagedGridTest {
         return machine;
     }
 
+    /** Makes the program and the package; answers where that is. */
+    private String pack() throws InterruptedException {
+        Path packaging = Path.of("..", "packaging").toAbsolutePath();
+        String deb = run(List.of(), "GRIDSPACE_BUILT=yes " + packaging + "/deb.sh " + folder);
+        String program = NearProgram.class.getName();
+        run(
+                List.of(),
+                "\"$JAVA_HOME/bin/jar\" -c -f " + folder + "/near.jar -e " + program + " -C target/test-classes "
+                        + program.replace('.', '/') + ".class");
+        return deb;
+    }
+
     /** A job that ends when so many workers have had a task of it. */
     private Launched job(List<String> machine, int workers) {
         return start(machine, "cd " + folder + " && exec gridspace run near.jar everywhere " + workers);
@@ -73,13 +86,7 @@ class PackagedGridTest {
     @Test
     void machines_byAPackageAndAJoin_runEachOthersJobsAlsoWithoutTheTracker() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can make machines");
-        Path packaging = Path.of("..", "packaging").toAbsolutePath();
-        String deb = run(List.of(), "GRIDSPACE_BUILT=yes " + packaging + "/deb.sh " + folder);
-        String program = NearProgram.class.getName();
-        run(
-                List.of(),
-                "\"$JAVA_HOME/bin/jar\" -c -f " + folder + "/near.jar -e " + program + " -C target/test-classes "
-                        + program.replace('.', '/') + ".class");
+        String deb = pack();
         List<String> first = machine("first", deb);
         List<String> second = machine("second", deb);
         List<String> behind = machine("behind", deb);
@@ -108,6 +115,11 @@ class PackagedGridTest {
             assertThat(outcome(job)).isEqualTo("workers 3");
         }
         run(second, "! setpriv --reuid 65534 --regid 65534 --clear-groups env HOME=/ gridspace node pause");
+
+        Machines.on(second, "ip addr flush dev eth0; ip addr add 10.0.0.7/24 dev eth0");
+        await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(5))
+                .until(() -> run(first, "gridspace peers").contains(" 10.0.0.7:"));
 
         tracker.kill();
         home.signal("TERM");
