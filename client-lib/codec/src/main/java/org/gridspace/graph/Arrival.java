@@ -9,6 +9,14 @@ public interface Arrival {
     Arrival TRUSTING = new Arrival() {};
 
     /**
+     * Returns whether the writer is trusted. A stream from an untrusted writer may name only immutable constants of the JDK, may change only objects that it
+     * has created itself, and cannot skip a class's {@code readObject}.
+     */
+    default boolean isTrusted() {
+        return true;
+    }
+
+    /**
      * Whether there may be such objects. Asked about each class before one of its objects is made, about the classes that it extends, and about class
      * literals; about arrays each time. There's neither a depth nor a number of objects to be asked about: reading goes no deeper for what is
      * nested, and each object takes at least a byte.

@@ -53,12 +53,37 @@ final class ClassReader {
         if (shape != null && shape.kind() != kind && !areAlike(shape.kind(), kind)) {
             throw new InvalidClassException(name, "objects of it are something else here");
         }
+        if (shape != null && !arrival.isTrusted() && skipsChecks(shape, kind)) {
+            throw new InvalidClassException(name, "an untrusted worker may not set the fields of this class directly");
+        }
         int count = in.readVarInt(true);
         List<Stage> stages = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             stages.add(stage(shape));
         }
         classes.add(new Described(kind, name, shape, stages));
+    }
+
+    /** Returns whether objects that are read as announced would bypass the code that keeps their fields consistent. */
+    private static boolean skipsChecks(Shape shape, Kind announced) {
+        Class<?> type = shape.type();
+        if (type == String.class || type == Class.class) {
+            return true; // these have tags of their own, and the JVM trusts their fields
+        }
+        if (shape.isAsked()) {
+            return shape.kind() == Kind.CUSTOM && announced != Kind.CUSTOM;
+        }
+        // A writer sends all fields only when the result of writeReplace does not fit where the object was.
+        Shape usual = Shape.of(type);
+        if (type.getClassLoader() == null || usual.replacing() == null) {
+            return true;
+        }
+        for (Level level : usual.levels()) {
+            if (level.isCustom() && level.owner().getClassLoader() == null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Another version of a class may have got methods for this, or lost them. */

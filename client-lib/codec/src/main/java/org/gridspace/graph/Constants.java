@@ -21,13 +21,17 @@ final class Constants {
         Field[] declared = type.getDeclaredFields();
         int count = 0;
         for (Field field : declared) {
-            if (Modifier.isStatic(field.getModifiers())
-                    && Modifier.isFinal(field.getModifiers())
-                    && !field.getType().isPrimitive()) {
+            if (isConstant(field)) {
                 declared[count++] = field;
             }
         }
         return java.util.Arrays.copyOf(declared, count);
+    }
+
+    private static boolean isConstant(Field field) {
+        return Modifier.isStatic(field.getModifiers())
+                && Modifier.isFinal(field.getModifiers())
+                && !field.getType().isPrimitive();
     }
 
     /** The class whose constants may be of that type. */
@@ -62,11 +66,29 @@ final class Constants {
         @Override
         Object original() throws IOException {
             try {
+                Field field = owner.getDeclaredField(name);
+                if (!isConstant(field)) {
+                    throw missing();
+                }
                 Class.forName(owner.getName(), true, owner.getClassLoader());
-                return Memory.constant(owner.getDeclaredField(name));
+                return Memory.constant(field);
             } catch (NoSuchFieldException | ClassNotFoundException e) {
-                throw new InvalidObjectException(owner.getName() + " has no constant " + name + " here");
+                throw missing();
             }
+        }
+
+        /** Returns the constant if an untrusted writer may name it: it must belong to the JDK and be immutable. */
+        Object immutableOriginal() throws IOException {
+            Object value = owner.getClassLoader() == null ? original() : null;
+            if (value == null || !Harmless.isImmutableConstant(value)) {
+                throw new InvalidObjectException(
+                        "an untrusted worker may not refer to the static field " + owner.getName() + "." + name);
+            }
+            return value;
+        }
+
+        private InvalidObjectException missing() {
+            return new InvalidObjectException(owner.getName() + " has no constant " + name + " here");
         }
     }
 }

@@ -10,6 +10,7 @@ import java.io.StreamCorruptedException;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ final class GraphReader {
     private final List<@Nullable Object> objects = new ArrayList<>();
     /** Those that are there without their content. */
     private final List<Begun> begun = new ArrayList<>();
+
+    /** The numbers of the objects that this stream has allocated, unlike constants and what {@code readResolve} returns. */
+    private final BitSet created = new BitSet();
 
     private @Nullable CustomInput custom;
 
@@ -51,6 +55,9 @@ final class GraphReader {
             } else {
                 readSpecial(tag);
             }
+        }
+        if (!begun.isEmpty()) {
+            throw new StreamCorruptedException("an object of " + begun.get(0).type().name + " has no content");
         }
         Object root = reference();
         if (custom != null) {
@@ -97,14 +104,25 @@ final class GraphReader {
         return switch (described.kind) {
             case ENUM -> constant(type);
             case NUMBERS -> numbers(type);
-            case ARRAY -> arrival.resolve(array(type));
+            case ARRAY -> {
+                Object array = array(type);
+                yield noteCreated(array, arrival.resolve(array));
+            }
             case RECORD -> complete(shape, Records.make(type, values(described)));
             default -> {
                 Object object = shape.empty();
                 fill(described, object);
-                yield complete(shape, object);
+                yield noteCreated(object, complete(shape, object));
             }
         };
+    }
+
+    /** Records whether the next object is still the one that was allocated for it, and returns it. */
+    private @Nullable Object noteCreated(Object allocated, @Nullable Object next) {
+        if (next == allocated && !arrival.isTrusted()) {
+            created.set(objects.size());
+        }
+        return next;
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
@@ -193,12 +211,19 @@ final class GraphReader {
         for (int i = 0; i < data.length; i++) {
             Stage stage = described.stages.get(i);
             Level level = stage.level();
-            if (level != null && Serializable.class.isAssignableFrom(level.owner()) == areSerializable) {
+            if (level != null
+                    && Serializable.class.isAssignableFrom(level.owner()) == areSerializable
+                    && (areSerializable || maySetFieldsOf(level))) {
                 custom().begin(level.owner(), stage.slots(), data[i], first, counts[i]);
                 level.read(object, custom());
             }
             first += counts[i];
         }
+    }
+
+    /** An untrusted stream may not overwrite what {@code readObject} has stored in a JDK superclass, such as the length of a {@code StringBuilder}. */
+    private boolean maySetFieldsOf(Level level) {
+        return arrival.isTrusted() || level.owner().getClassLoader() != null;
     }
 
     private CustomInput custom() throws IOException {
@@ -225,6 +250,9 @@ final class GraphReader {
 
     /** What becomes of an object that has all that it holds. */
     private @Nullable Object complete(Shape shape, Object object) throws IOException {
+        if (object instanceof Constants.Constant constant && !arrival.isTrusted()) {
+            return constant.immutableOriginal();
+        }
         if (object instanceof StandIn standIn) {
             return standIn.original(classes.loader());
         }
@@ -263,7 +291,8 @@ final class GraphReader {
     /** Gives an object what didn't exist yet when it was made. */
     private void change() throws IOException, ClassNotFoundException {
         Described described = classes.get(in.readVarInt(true));
-        Object holder = anyReference();
+        int number = number(in.readVarInt(true));
+        Object holder = objects.get(number);
         int place = in.readVarInt(true);
         Object value = anyReference();
         if (holder instanceof Missing) {
@@ -271,6 +300,9 @@ final class GraphReader {
         }
         if (value instanceof Missing missing) {
             throw new ClassNotFoundException(missing.type());
+        }
+        if (!arrival.isTrusted() && !created.get(number)) {
+            throw new StreamCorruptedException("an untrusted worker may change only objects that it has sent");
         }
         if (holder instanceof Object[] array) {
             array[place] = value;

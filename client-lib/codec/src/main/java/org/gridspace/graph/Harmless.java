@@ -1,5 +1,10 @@
 package org.gridspace.graph;
 
+import java.lang.reflect.Array;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** What strangers may send besides the JDK's serializable values and a program's own objects. No state. */
@@ -43,14 +48,25 @@ final class Harmless {
             "java.util.concurrent.ConcurrentHashMap$MapEntry",
             "java.util.stream.Collectors$Partition");
 
+    /** Classes of JDK constants that are sent by name: markers and the empty optionals. */
+    private static final Set<Class<?>> IMMUTABLE =
+            Set.of(Object.class, Optional.class, OptionalDouble.class, OptionalInt.class, OptionalLong.class);
+
     private Harmless() {}
 
     static boolean has(Class<?> type) {
         String name = type.getName();
         return STAND_INS.contains(name)
-                || type.getClassLoader() == null
-                        && (OF_FIELDS.contains(name)
-                                || name.startsWith("java.time.format.")
-                                || name.startsWith("java.time.temporal."));
+                || type.getClassLoader() == null && (OF_FIELDS.contains(name) || isTimeFormat(name));
+    }
+
+    /** Returns whether nobody can change this value of a JDK constant, so that an untrusted worker may refer to it. */
+    static boolean isImmutableConstant(Object value) {
+        Class<?> type = value.getClass();
+        return type.isArray() ? Array.getLength(value) == 0 : IMMUTABLE.contains(type) || isTimeFormat(type.getName());
+    }
+
+    private static boolean isTimeFormat(String className) {
+        return className.startsWith("java.time.format.") || className.startsWith("java.time.temporal.");
     }
 }

@@ -22,6 +22,11 @@ public final class StrangersResult implements Arrival {
     }
 
     @Override
+    public boolean isTrusted() {
+        return false;
+    }
+
+    @Override
     public boolean allows(Class<?> type, int length) {
         return filter.allows(type, length) || ObjectGraph.standsForValue(type);
     }

@@ -1,0 +1,198 @@
+package org.gridspace.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InvalidObjectException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.graph.Arrival;
+import org.gridspace.graph.Departure;
+import org.gridspace.graph.ObjectGraph;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Streams that no honest worker writes must neither change the master's objects nor crash its JVM. */
+class ForgedResultTest {
+    // The tags of a stream, and the kinds of classes, as org.gridspace.graph numbers them.
+    private static final int VERSION = 1;
+    private static final int END = 0;
+    private static final int CLASS = 1;
+    private static final int EMPTY = 2;
+    private static final int CHANGE = 4;
+    private static final int TEXT = 5;
+    private static final int LITERAL = 6;
+    private static final int FIRST_CLASS = 8;
+    private static final int FIELDS = 0;
+    private static final int RESOLVED = 1;
+    private static final int CUSTOM = 2;
+    private static final int SILENT = 127;
+    private static final int REFERENCE = 'L';
+
+    /** Objects that the master's program keeps for itself. */
+    static final class Master {
+        static final Settings SETTINGS = new Settings();
+        static final long COUNTER = System.nanoTime() | 1;
+
+        private Master() {}
+    }
+
+    static final class Settings implements Serializable {
+        private static final long serialVersionUID = 1;
+        String reportTo = "the owner";
+
+        private Object readResolve() {
+            return Master.SETTINGS;
+        }
+    }
+
+    static final class Checked implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        private void readObject(ObjectInputStream in) throws InvalidObjectException {
+            throw new InvalidObjectException("checked");
+        }
+    }
+
+    static final class Node {
+        Object next;
+    }
+
+    private static Object read(byte[] bytes) throws Exception {
+        var filter = new ResultFilter(Set.of(), bytes.length).of(ForgedResultTest.class);
+        return ObjectGraph.read(
+                bytes, ForgedResultTest.class.getClassLoader(), new StrangersResult(filter, bytes.length));
+    }
+
+    /** A stream of these items whose root is its last object. */
+    private static byte[] stream(Object... items) {
+        var out = new ByteArrayOutputStream();
+        out.write(VERSION);
+        put(out, List.of(items));
+        put(out, List.of(END, 1));
+        return out.toByteArray();
+    }
+
+    private static void put(ByteArrayOutputStream out, List<?> items) {
+        for (Object item : items) {
+            if (item instanceof List<?> more) {
+                put(out, more);
+            } else if (item instanceof String text) {
+                out.write(text.length() << 1);
+                out.writeBytes(text.getBytes(StandardCharsets.ISO_8859_1));
+            } else {
+                out.write((Integer) item);
+            }
+        }
+    }
+
+    /** Describes class 0 as the reference to a static field, and adds one such reference. */
+    private static List<Object> constant(String owner, String field) {
+        return List.of(
+                List.of(CLASS, RESOLVED, "org.gridspace.graph.Constants$Constant", 1, "", 2),
+                List.of("owner", REFERENCE, "name", REFERENCE),
+                List.of(LITERAL, owner, TEXT, field, FIRST_CLASS, 2, 1));
+    }
+
+    private static List<Object> settingsClass() {
+        return List.of(CLASS, FIELDS, Settings.class.getName(), 1, "", 1, "reportTo", REFERENCE);
+    }
+
+    @Test
+    void staticFieldOfTheProgram_isNeitherReadNorChanged() {
+        byte[] forged = stream(
+                constant(Master.class.getName(), "SETTINGS"), settingsClass(), TEXT, "forged", CHANGE, 1, 2, 0, 1);
+
+        assertThatThrownBy(() -> read(forged)).isInstanceOf(IOException.class).hasMessageContaining("SETTINGS");
+        assertThat(Master.SETTINGS.reportTo).isEqualTo("the owner");
+    }
+
+    @Test
+    void singletonFromReadResolve_isNotChanged() {
+        byte[] forged = stream(settingsClass(), FIRST_CLASS, 0, TEXT, "forged", CHANGE, 0, 2, 0, 1);
+
+        assertThatThrownBy(() -> read(forged)).isInstanceOf(IOException.class).hasMessageContaining("may change only");
+        assertThat(Master.SETTINGS.reportTo).isEqualTo("the owner");
+    }
+
+    @Test
+    void primitiveStaticField_isNotTakenForAnAddress() {
+        byte[] forged = stream(constant(Master.class.getName(), "COUNTER"));
+
+        assertThatThrownBy(() -> read(forged)).isInstanceOf(IOException.class).hasMessageContaining("COUNTER");
+        assertThatThrownBy(() -> ObjectGraph.read(forged, getClass().getClassLoader(), Arrival.TRUSTING))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("COUNTER");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "java.util.concurrent.TimeUnit, $VALUES",
+        "java.time.format.DateTimeTextProvider, CACHE",
+        "java.lang.Long, MAX_VALUE",
+        "java.util.Locale, defaultLocale",
+        "java.util.ArrayList, size"
+    })
+    void fieldOfTheJdkThatIsNoImmutableConstant_isRefused(String owner, String field) {
+        assertThatThrownBy(() -> read(stream(constant(owner, field))))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(field);
+        assertThat(TimeUnit.values()).doesNotContainNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "java.lang.String",
+                "java.lang.Class",
+                "java.lang.StringBuilder",
+                "java.lang.RuntimeException",
+                "java.util.HashMap",
+                "org.gridspace.code.ForgedResultTest$Checked"
+            })
+    void classAnnouncedAsPlainFields_cannotSkipItsReadObject(String name) {
+        for (int kind : new int[] {FIELDS, SILENT}) {
+            assertThatThrownBy(() -> read(stream(CLASS, kind, name, 0, FIRST_CLASS)))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining(name);
+        }
+    }
+
+    @Test
+    void objectThatNeverGetsItsContent_isRefused() {
+        assertThatThrownBy(() -> read(stream(CLASS, CUSTOM, "java.math.BigInteger", 0, EMPTY, 0)))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("no content");
+    }
+
+    @Test
+    void immutableConstantsOfTheJdk_keepTheirIdentity() throws Exception {
+        for (Object constant : List.of(Optional.empty(), OptionalInt.empty(), DateTimeFormatter.ISO_DATE)) {
+            assertThat(read(ObjectGraph.write(constant, Departure.PLAIN))).isSameAs(constant);
+        }
+    }
+
+    @Test
+    void honestCycles_arrive() throws Exception {
+        var first = new Node();
+        var list = new ArrayList<Object>();
+        first.next = new Object[] {first, list};
+        list.add(first);
+
+        Node copy = (Node) read(ObjectGraph.write(first, Departure.PLAIN));
+
+        assertThat((Object[]) copy.next).containsExactly(copy, List.of(copy));
+    }
+}
