@@ -126,6 +126,11 @@ final class Admission {
         return strangers;
     }
 
+    /** Returns whether a program started this worker for itself, as {@code Grid.local} does. */
+    boolean isProgramsOwn() {
+        return isAlone;
+    }
+
     /** This user, as the entries of his jobs name him; empty if that can't be told. */
     String owner() {
         return secret == null ? "" : secret.owner();

@@ -160,7 +160,8 @@ final class ChildRack implements Runners {
 
         private JobChild load(Binding binding, byte[] jar, Sandbox sandbox)
                 throws InterruptedException, IOException, ChildDied, CodeCache.CodeMissing {
-            ProgramFiles program = ProgramFiles.borrow(jar, binding.owner, inputs, binding.client.pieces());
+            ProgramFiles program = ProgramFiles.borrow(
+                    jar, binding.owner, binding.java.admission().isProgramsOwn(), inputs, binding.client.pieces());
             Child child = null;
             boolean isLoaded = false;
             try {

@@ -39,10 +39,12 @@ final class ProgramFiles implements AutoCloseable {
      * Has all parts be there.
      *
      * @param jar what goes with the task, and lists them
-     * @param owner of this worker's user if he has written it: then his own files may be read, and what is sealed opened; else null
+     * @param owner the secret of this worker's owner if that owner wrote the task, which opens sealed parts; otherwise null
+     * @param isProgramsOwn whether the task's program started this worker. Only then may a part name a file of this machine.
      * @throws CodeCache.CodeMissing if one can't be had
      */
-    static ProgramFiles borrow(byte[] jar, @Nullable OwnerSecret owner, InputCache cache, Pieces from)
+    static ProgramFiles borrow(
+            byte[] jar, @Nullable OwnerSecret owner, boolean isProgramsOwn, InputCache cache, Pieces from)
             throws CodeCache.CodeMissing, InterruptedException {
         var files = new ProgramFiles();
         boolean complete = false;
@@ -51,7 +53,7 @@ final class ProgramFiles implements AutoCloseable {
                 if (!part.isSealed() || owner != null) {
                     files.borrowed.add(
                             part.stored().startsWith(FILE)
-                                    ? own(part, owner != null, cache)
+                                    ? own(part, owner != null && isProgramsOwn, cache)
                                     : stored(part, part.isSealed() ? owner : null, cache, from));
                 }
             }
@@ -90,7 +92,8 @@ final class ProgramFiles implements AutoCloseable {
 
     private static InputCache.Loan own(PathPart part, boolean isOwn, InputCache cache) throws IOException {
         if (!isOwn) {
-            throw new IOException("it names files of this machine, and isn't its user's");
+            throw new IOException(
+                    "it names files of this machine, which only the workers of a program's own Grid.local read");
         }
         Path file = Path.of(URI.create(part.stored()));
         return cache.borrow(

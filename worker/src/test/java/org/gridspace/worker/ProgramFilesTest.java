@@ -71,7 +71,7 @@ class ProgramFilesTest {
     }
 
     private ProgramFiles borrow(@Nullable OwnerSecret by, PathPart... parts) throws Exception {
-        return ProgramFiles.borrow(jar(parts), by, cache, client.pieces());
+        return ProgramFiles.borrow(jar(parts), by, true, cache, client.pieces());
     }
 
     @Test
@@ -111,5 +111,17 @@ class ProgramFilesTest {
         assertThatThrownBy(() -> borrow(null, part))
                 .isInstanceOf(CodeCache.CodeMissing.class)
                 .hasMessageContaining("files of this machine");
+    }
+
+    @Test
+    void borrow_fileOfThisMachineOnAWorkerOfTheGrid_isRefusedEvenForItsOwner() throws Exception {
+        Path keys = Files.createDirectory(folder.resolve("keys"));
+        Files.writeString(keys.resolve("authority.key"), "marker");
+        byte[] jar = jar(new PathPart(keys.toUri().toString(), "classes/"));
+
+        assertThatThrownBy(() -> ProgramFiles.borrow(jar, owner, false, cache, client.pieces()))
+                .isInstanceOf(CodeCache.CodeMissing.class)
+                .hasMessageContaining("files of this machine");
+        assertThat(folder.resolve("cache")).isEmptyDirectory();
     }
 }
