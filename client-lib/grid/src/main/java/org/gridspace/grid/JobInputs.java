@@ -146,6 +146,16 @@ final class JobInputs implements AutoCloseable {
         return known;
     }
 
+    /** Returns what {@link #storeProgram} stored earlier for an unchanged place, and keeps it for this job; null if the hosts do not have it. */
+    @Nullable
+    StoredBytes storedProgram(URL place, String how) {
+        StoredBytes known = places.find(KnownPlaces.look(place, how), pieces);
+        if (known != null) {
+            keep(known);
+        }
+        return known;
+    }
+
     /**
      * Something that a task has captured.
      *

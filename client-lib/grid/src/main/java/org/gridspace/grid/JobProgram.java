@@ -2,7 +2,6 @@ package org.gridspace.grid;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.JarURLConnection;
 import java.net.URL;
 import java.net.URLConnection;
@@ -12,9 +11,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.WeakHashMap;
-import org.gridspace.client.piece.FolderStream;
+import org.gridspace.client.piece.StoredBytes;
 import org.gridspace.code.ProgramPlaces;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.travel.PathPart;
@@ -22,7 +20,8 @@ import org.gridspace.travel.ProgramPath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The class path of a job's program: each jar and each folder whole, where workers get it. With a grid that is this program's own, they read its files; others find them on the disks of the space's hosts. Thread-safe.
+ * Makes the class path of a job's program available to workers. The program's own workers read its files directly. For all others, each jar and folder is
+ * filtered by {@link OpenPart} and stored on the space's hosts. Thread-safe.
  */
 final class JobProgram {
     private static final System.Logger LOG = System.getLogger(JobProgram.class.getName());
@@ -32,6 +31,7 @@ final class JobProgram {
     private final Map<String, byte[]> resources;
     private final boolean isLocal;
     private final @Nullable OwnerSecret secret;
+    private final PrivateFolders privateFolders = PrivateFolders.ofUser();
     private final Map<ClassLoader, Map<String, byte[]>> known = new WeakHashMap<>(); // guarded by this
 
     /**
@@ -52,14 +52,18 @@ final class JobProgram {
      * The job's resources, and beside them the list of the class path of a program: the same map each time.
      *
      * @param program loads its classes
-     * @param own one of these
      */
-    synchronized Map<String, byte[]> with(ClassLoader program, Class<?> own) {
+    synchronized Map<String, byte[]> with(ClassLoader program) {
         Map<String, byte[]> all = known.get(program);
         if (all == null) {
             List<PathPart> parts = new ArrayList<>();
             for (URL place : ProgramPlaces.of(program)) {
-                add(place, own, parts);
+                try {
+                    add(place, parts);
+                } catch (IOException e) {
+                    throw new IllegalArgumentException(
+                            "the program's class path (" + place + ") can't be read: " + e, e);
+                }
             }
             all = new HashMap<>(resources);
             all.put(ProgramPath.FILE, ProgramPath.write(parts));
@@ -68,49 +72,73 @@ final class JobProgram {
         return all;
     }
 
-    private void add(URL place, Class<?> own, List<PathPart> to) {
+    private void add(URL place, List<PathPart> to) throws IOException {
         Path file = ProgramPlaces.file(place);
-        if (file != null && !Files.isReadable(file)) {
-            return; // as Java, which passes over it
-        }
-        boolean isFolder = file != null && Files.isDirectory(file);
-        String name = isFolder ? FOLDER : name(place.getPath());
-        if (file != null && isLocal) {
-            to.add(new PathPart(file.toUri().toString(), name));
-        } else if (file == null || !isFolder && !ProgramPlaces.has(place, own)) {
-            to.add(new PathPart(store(place, "whole", out -> write(place, file, out)), name));
-        } else {
-            addOwn(place, file, name, to);
+        if (file == null) {
+            addNested(place, to);
+        } else if (Files.isReadable(file)) { // Java passes over the others, too
+            String name = Files.isDirectory(file) ? FOLDER : name(place.getPath());
+            if (isLocal) {
+                to.add(new PathPart(file.toUri().toString(), name));
+            } else {
+                addFiltered(place, file, name, to);
+            }
         }
     }
 
-    /** What looks like a secret of the program's is for this user's workers alone, and goes by itself. */
-    private void addOwn(URL place, Path file, String name, List<PathPart> to) {
-        SortedMap<String, byte[]> secrets;
-        byte[] sealed;
-        try {
-            secrets = OpenPart.secrets(file);
-            sealed = secrets.isEmpty() || secret == null ? new byte[0] : secret.seal(OpenPart.jar(secrets));
-        } catch (IOException e) {
-            throw new IllegalArgumentException("the program's class path can't be read: " + e, e);
+    /** Adds a jar or folder that only its class loader can read, such as a library inside a Spring Boot jar. */
+    private void addNested(URL place, List<PathPart> to) throws IOException {
+        URLConnection connection = place.openConnection();
+        URL jar = connection instanceof JarURLConnection nested ? nested.getJarFileURL() : place;
+        Path copy;
+        try (InputStream in = jar.openStream()) {
+            copy = ArchiveSecrets.temporaryCopy(in);
         }
-        if (secrets.isEmpty()) {
-            to.add(new PathPart(store(place, "whole", out -> write(place, file, out)), name));
+        try {
+            if (isLocal) {
+                to.add(new PathPart(store(place, "whole", out -> Files.copy(copy, out)), name(place.getPath())));
+            } else {
+                addFiltered(place, copy, name(place.getPath()), to);
+            }
+        } finally {
+            Files.delete(copy);
+        }
+    }
+
+    /** Adds the open part of a jar or folder, and after it its secrets, which only the workers of this program's owner can open. */
+    private void addFiltered(URL place, Path file, String name, List<PathPart> to) throws IOException {
+        String clean = "without secrets, " + privateFolders;
+        StoredBytes examined = inputs.storedProgram(place, clean);
+        if (examined != null) {
+            to.add(new PathPart(examined.toString(), name));
             return;
         }
-        LOG.log(
-                System.Logger.Level.INFO,
-                "{0} of {1} go to workers of this user only, as they look like secrets: JobOptions.resource gives them to all",
-                String.join(", ", secrets.keySet()),
-                file);
-        to.add(new PathPart(store(place, "open", out -> OpenPart.write(file, out)), name(place.getPath())));
-        if (sealed.length > 0) {
-            to.add(new PathPart(store(place, "sealed by " + owner(), out -> out.write(sealed)), PathPart.SEALED));
+        OpenPart part = OpenPart.of(file, privateFolders);
+        report(place, part);
+        boolean isClean = part.secrets().isEmpty() && part.withheld().isEmpty();
+        to.add(new PathPart(store(place, isClean ? clean : "open part, " + privateFolders, part::write), name));
+        OwnerSecret sealing = secret;
+        if (sealing != null && !part.secrets().isEmpty()) {
+            String how = "secrets sealed by " + sealing.owner() + ", " + privateFolders;
+            to.add(new PathPart(
+                    store(place, how, out -> out.write(sealing.seal(OpenPart.jar(part.secrets())))), PathPart.SEALED));
         }
     }
 
-    private String owner() {
-        return secret == null ? "" : secret.owner();
+    private static void report(URL place, OpenPart part) {
+        if (!part.secrets().isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "These files in {0} look like secrets, so only your own workers get them: {1}. To send one to all workers, add it with JobOptions.resource",
+                    place,
+                    String.join(", ", part.secrets().keySet()));
+        }
+        if (!part.withheld().isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Hidden folders and folders with Gridspace keys are not sent to workers: {0}. To send a file from one, add it with JobOptions.resource",
+                    part.withheld());
+        }
     }
 
     private String store(URL place, String how, JobInputs.Writing writing) {
@@ -123,20 +151,5 @@ final class JobProgram {
         String last = parts.length == 0 ? "" : parts[parts.length - 1];
         String plain = last.replaceAll("[^A-Za-z0-9._+-]", "_");
         return plain.endsWith(".jar") ? plain : plain + ".jar";
-    }
-
-    /** Writes what is in a place: a jar as it is. */
-    private static void write(URL place, @Nullable Path file, OutputStream to) throws IOException {
-        if (file != null && Files.isDirectory(file)) {
-            FolderStream.write(file, to);
-        } else if (file != null) {
-            Files.copy(file, to);
-        } else {
-            URLConnection connection = place.openConnection();
-            URL jar = connection instanceof JarURLConnection nested ? nested.getJarFileURL() : place;
-            try (InputStream in = jar.openStream()) {
-                in.transferTo(to);
-            }
-        }
     }
 }

@@ -116,9 +116,7 @@ final class JobSender {
     /** What goes with tasks that have the program's class path; null if the space's hosts are of the first release, which keep no such things. */
     private @Nullable Map<String, byte[]> resources(TaskFuture<?> future) {
         try {
-            return session.travel() == ProgramTravel.NEAR
-                    ? options.resources()
-                    : program.with(future.loader(), future.program());
+            return session.travel() == ProgramTravel.NEAR ? options.resources() : program.with(future.loader());
         } catch (RequestDenied e) {
             if (e.getCause() instanceof ProtocolException) {
                 isReached = true;

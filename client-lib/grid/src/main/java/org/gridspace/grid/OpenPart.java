@@ -5,14 +5,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.LocalDateTime;
-import java.util.Enumeration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -20,76 +25,132 @@ import org.gridspace.client.piece.FolderStream;
 import org.gridspace.disk.Os;
 import org.gridspace.travel.Secrets;
 
-/** A jar or folder of the program's own, divided: what any worker may have, and what looks like a secret. No state. */
+/**
+ * Divides a jar or folder of the class path into what every worker gets, the secrets that only the owner's workers get, and the {@link PrivateFolders} that
+ * no worker gets. Immutable once created.
+ */
 final class OpenPart {
     private static final LocalDateTime SAME_TIME = LocalDateTime.of(1980, 2, 1, 0, 0);
 
-    private OpenPart() {}
+    private final Path place;
+    private final List<Path> openFiles = new ArrayList<>();
+    private final SortedMap<String, byte[]> secrets = new TreeMap<>();
+    private final List<Path> withheld = new ArrayList<>();
 
-    /** The files that look like secrets, by their paths in that place. */
-    static SortedMap<String, byte[]> secrets(Path place) throws IOException {
-        SortedMap<String, byte[]> found = new TreeMap<>();
-        if (Files.isDirectory(place)) {
-            List<Path> files;
-            try (Stream<Path> all = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
-                files = all.filter(file -> Secrets.isFile(Os.nameIn(place, file)) && Files.isRegularFile(file))
-                        .toList();
-            }
-            for (Path file : files) {
-                found.put(Os.nameIn(place, file), Files.readAllBytes(file));
-            }
-            return found;
-        }
-        try (var jar = new ZipFile(place.toFile())) {
-            for (Enumeration<? extends ZipEntry> all = jar.entries(); all.hasMoreElements(); ) {
-                ZipEntry entry = all.nextElement();
-                if (!entry.isDirectory() && Secrets.isFile(entry.getName())) {
-                    try (InputStream in = jar.getInputStream(entry)) {
-                        found.put(entry.getName(), in.readAllBytes());
-                    }
-                }
-            }
-        }
-        return found;
+    private OpenPart(Path place) {
+        this.place = place;
     }
 
-    /** All but these, as a jar. */
-    static void write(Path place, OutputStream to) throws IOException {
-        var jar = new ZipOutputStream(to);
+    /** Examines a jar or a folder. */
+    static OpenPart of(Path place, PrivateFolders privateFolders) throws IOException {
+        var part = new OpenPart(place);
         if (Files.isDirectory(place)) {
-            List<Path> files;
-            try (Stream<Path> all = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
-                files = all.skip(1).filter(FolderStream::hasContent).sorted().toList();
-            }
-            for (Path file : files) {
-                String name = Os.nameIn(place, file);
-                boolean isFolder = Files.isDirectory(file);
-                if (isFolder || !Secrets.isFile(name)) {
-                    begin(jar, isFolder ? name + "/" : name);
-                    if (!isFolder) {
-                        Files.copy(file, jar);
+            part.examineFolder(privateFolders);
+        } else {
+            part.examineJar();
+        }
+        return part;
+    }
+
+    private void examineJar() throws IOException {
+        List<String> names = ArchiveSecrets.in(place);
+        if (!names.isEmpty()) {
+            try (var jar = new ZipFile(place.toFile())) {
+                for (String name : names) {
+                    try (InputStream in = jar.getInputStream(jar.getEntry(name))) {
+                        secrets.put(name, in.readAllBytes());
                     }
-                    jar.closeEntry();
                 }
             }
+        }
+    }
+
+    private void examineFolder(PrivateFolders privateFolders) throws IOException {
+        var visitor = new SimpleFileVisitor<Path>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
+                return visitFile(folder, attributes);
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                if (privateFolders.contains(place, file)) {
+                    withheld.add(file);
+                    return FileVisitResult.SKIP_SUBTREE;
+                }
+                if (!file.equals(place) && FolderStream.hasContent(file)) {
+                    sort(file);
+                }
+                // FolderStream refuses a folder of that size.
+                return openFiles.size() > FolderStream.MOST_FILES
+                        ? FileVisitResult.TERMINATE
+                        : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                if (privateFolders.contains(place, file)) {
+                    return FileVisitResult.CONTINUE;
+                }
+                throw e;
+            }
+        };
+        Files.walkFileTree(place, Set.of(FileVisitOption.FOLLOW_LINKS), FolderStream.MOST_DEPTH + 1, visitor);
+        Collections.sort(openFiles);
+        Collections.sort(withheld);
+    }
+
+    private void sort(Path file) throws IOException {
+        String name = Os.nameIn(place, file);
+        boolean isSecret = Files.isRegularFile(file)
+                && (Secrets.isFile(name)
+                        || ArchiveSecrets.isArchive(name)
+                                && !ArchiveSecrets.in(file).isEmpty());
+        if (isSecret) {
+            secrets.put(name, Files.readAllBytes(file));
         } else {
-            try (var from = new ZipFile(place.toFile())) {
-                for (Enumeration<? extends ZipEntry> all = from.entries(); all.hasMoreElements(); ) {
-                    ZipEntry entry = all.nextElement();
-                    if (!Secrets.isFile(entry.getName())) {
-                        begin(jar, entry.getName());
-                        try (InputStream in = from.getInputStream(entry)) {
-                            in.transferTo(jar);
-                        }
-                        jar.closeEntry();
+            openFiles.add(file);
+        }
+    }
+
+    /** Returns the files that look like secrets, by their paths in the jar or folder. */
+    SortedMap<String, byte[]> secrets() {
+        return Collections.unmodifiableSortedMap(secrets);
+    }
+
+    /** Returns the folders and links that no worker gets. */
+    List<Path> withheld() {
+        return Collections.unmodifiableList(withheld);
+    }
+
+    /** Writes what every worker gets: a folder as a {@link FolderStream}, and a jar without secrets unchanged. */
+    void write(OutputStream to) throws IOException {
+        if (Files.isDirectory(place)) {
+            FolderStream.write(place, openFiles, to);
+        } else if (secrets.isEmpty()) {
+            Files.copy(place, to);
+        } else {
+            writeJarWithoutSecrets(new ZipOutputStream(to));
+        }
+    }
+
+    private void writeJarWithoutSecrets(ZipOutputStream jar) throws IOException {
+        Set<String> skipped = new HashSet<>(secrets.keySet());
+        try (var from = new ZipFile(place.toFile())) {
+            for (ZipEntry entry : Collections.list(from.entries())) {
+                if (skipped.add(entry.getName())) { // some jars have a name twice
+                    begin(jar, entry.getName());
+                    try (InputStream in = from.getInputStream(entry)) {
+                        in.transferTo(jar);
                     }
+                    jar.closeEntry();
                 }
             }
         }
         jar.finish();
     }
 
-    /** A jar of these files. */
+    /** Returns a jar of these files. */
     static byte[] jar(SortedMap<String, byte[]> files) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var jar = new ZipOutputStream(bytes)) {

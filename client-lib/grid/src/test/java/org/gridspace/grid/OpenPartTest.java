@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.gridspace.client.piece.FolderStream;
@@ -35,14 +37,30 @@ class OpenPartTest {
         return names;
     }
 
+    private static OpenPart part(Path place) throws IOException {
+        return OpenPart.of(place, new PrivateFolders(List.of()));
+    }
+
+    private static byte[] jar(String name, byte[] content) throws IOException {
+        return OpenPart.jar(new TreeMap<>(Map.of(name, content, "A.class", new byte[0])));
+    }
+
+    private Path create(String... names) throws IOException {
+        for (String name : names) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            Files.writeString(folder.resolve(name), name);
+        }
+        return folder;
+    }
+
     private static byte[] open(Path place) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        OpenPart.write(place, bytes);
+        part(place).write(bytes);
         return bytes.toByteArray();
     }
 
     private void divide(Path place) throws IOException {
-        assertThat(OpenPart.secrets(place)).containsOnlyKeys("config/application.yml", "server.P12");
+        assertThat(part(place).secrets()).containsOnlyKeys("config/application.yml", "server.P12");
         assertThat(files(open(place))).containsExactly("com/acme/Main.class", "config/texts.properties");
     }
 
@@ -57,10 +75,51 @@ class OpenPartTest {
         }
         divide(program);
 
-        var all = OpenPart.secrets(program);
+        var all = new TreeMap<>(part(program).secrets());
         all.put("com/acme/Main.class", new byte[0]);
         all.put("config/texts.properties", new byte[0]);
         divide(Files.write(folder.resolve("program.jar"), OpenPart.jar(all)));
+    }
+
+    @Test
+    void jar_withASecretInANestedJar_goesWithoutThatJar() throws Exception {
+        byte[] inner = jar("lib/settings.jar", jar("application.yml", new byte[] {1}));
+        byte[] harmless = jar("words.txt", new byte[] {2});
+        Path outer = Files.write(
+                folder.resolve("app.jar"),
+                OpenPart.jar(new TreeMap<>(Map.of("a.war", inner, "b.jar", harmless, "c.jar", new byte[] {3}))));
+
+        assertThat(part(outer).secrets()).containsOnlyKeys("a.war");
+        assertThat(files(open(outer))).containsExactly("b.jar", "c.jar");
+        assertThat(part(folder).secrets()).containsOnlyKeys("app.jar");
+    }
+
+    @Test
+    void jar_withoutSecrets_isSentUnchanged() throws Exception {
+        Path library = Files.write(folder.resolve("library.jar"), jar("words.txt", new byte[] {2}));
+        assertThat(library).hasBinaryContent(open(library));
+    }
+
+    @Test
+    void folder_withHiddenFoldersAndKeys_goesToNobody() throws Exception {
+        create("Main.class", ".git/config", "a/.ssh/known_hosts", "own/local", "issued/member.pem", "issued/owner");
+        Files.createSymbolicLink(folder.resolve("link"), Path.of("own", "local"));
+        OpenPart part = OpenPart.of(
+                folder, new PrivateFolders(List.of(folder.toRealPath().resolve("own"))));
+        var bytes = new ByteArrayOutputStream();
+        part.write(bytes);
+
+        assertThat(files(bytes.toByteArray())).containsExactly("Main.class");
+        assertThat(part.secrets()).isEmpty();
+        assertThat(part.withheld())
+                .extracting(path -> folder.relativize(path).toString())
+                .containsExactly(".git", "a/.ssh", "issued", "link", "own");
+    }
+
+    @Test
+    void folder_thatIsNamedInsideAHiddenOne_isSent() throws Exception {
+        create(".build/classes/Main.class");
+        assertThat(files(open(folder.resolve(".build/classes")))).containsExactly("Main.class");
     }
 
     @Test

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.gridspace.graph.CannotTravel;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.travel.Surroundings;
@@ -32,6 +35,7 @@ public final class ProgramPacker {
     private final Map<TaskClasses, TaskKind> kinds = recent(); // guarded by itself
     private final Map<Class<?>, TaskKind> last = recent(); // guarded by itself
     private final boolean areWorkersOwn;
+    private final Set<String> reportedProperties = ConcurrentHashMap.newKeySet();
     private volatile Seen surroundings = new Seen(0, new byte[0]);
 
     /** @param areWorkersOwn whether all workers are this program's, and so may have what looks like a secret */
@@ -114,8 +118,24 @@ public final class ProgramPacker {
         if (seen.stamp() != stamp || seen.written().length == 0) {
             seen = new Seen(stamp, Surroundings.here(hasProviders, areWorkersOwn));
             surroundings = seen;
+            if (!areWorkersOwn) {
+                reportWithheldProperties();
+            }
         }
         return seen.written();
+    }
+
+    private void reportWithheldProperties() {
+        List<String> names = Surroundings.secretProperties().stream()
+                .filter(reportedProperties::add)
+                .toList();
+        if (!names.isEmpty()) {
+            System.getLogger(ProgramPacker.class.getName())
+                    .log(
+                            System.Logger.Level.INFO,
+                            "These system properties look like credentials and are not sent to workers: {0}. If a task needs one, read it into a variable that the task uses",
+                            String.join(", ", names));
+        }
     }
 
     private byte[] parts(Class<?> program, byte[] constant, byte[] body, BlobStore blobs) {

@@ -46,11 +46,6 @@ public final class ProgramPlaces {
         return List.copyOf(found);
     }
 
-    /** Whether a class comes from there. */
-    public static boolean has(URL place, Class<?> type) {
-        return ClassFile.locationOf(type).equals("jar:" + place.toExternalForm() + "!/");
-    }
-
     /** The same as {@link ClassFile#location} has them. */
     static Set<String> locations(ClassLoader program) {
         Set<String> locations = new HashSet<>();

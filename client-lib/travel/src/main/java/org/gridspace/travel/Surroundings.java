@@ -63,7 +63,7 @@ public final class Surroundings {
             if (name instanceof String key
                     && value instanceof String text
                     && isPrograms(key)
-                    && (areOwn || !Secrets.isProperty(key))) {
+                    && (areOwn || !Secrets.isProperty(key, text))) {
                 all.put("-" + key, text);
             }
         });
@@ -83,6 +83,14 @@ public final class Surroundings {
             }
         }
         return write(all);
+    }
+
+    /** Returns the names of the program's system properties that only its own workers get. */
+    public static List<String> secretProperties() {
+        return System.getProperties().stringPropertyNames().stream()
+                .filter(name -> isPrograms(name) && Secrets.isProperty(name, System.getProperty(name, "")))
+                .sorted()
+                .toList();
     }
 
     private static boolean isPrograms(String name) {

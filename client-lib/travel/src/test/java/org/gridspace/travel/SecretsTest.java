@@ -3,15 +3,27 @@ package org.gridspace.travel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "application.yml", "BOOT-INF/classes/application-prod.yaml", "config/Application.Properties", ".env",
-                        ".env.local", "prod.env",
-                "keys/server.p12", "store.JKS", "id_rsa", "tls.key", "credentials.json", "secrets"
+                "application.yml",
+                "BOOT-INF/classes/application-prod.yaml",
+                "config/Application.Properties",
+                ".env",
+                ".env.local",
+                "prod.env",
+                "keys/server.p12",
+                "store.JKS",
+                "id_rsa",
+                "tls.key",
+                "credentials.json",
+                "secrets",
+                ".git/config",
+                "BOOT-INF/classes/.aws/config"
             })
     void isFile_whatLooksLikeASecret_isOne(String path) {
         assertThat(Secrets.isFile(path)).isTrue();
@@ -29,5 +41,39 @@ class SecretsTest {
             })
     void isFile_others_areNone(String path) {
         assertThat(Secrets.isFile(path)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "db.password, x",
+        "db.pass, x",
+        "DB_PWD, x",
+        "openai.api-key, x",
+        "aws.accessKeyId, x",
+        "github.authToken, x",
+        "stripe.key, 9f86d081884c7d659a2feaa0c55ad015",
+        "db.url, jdbc:postgresql://db/x?user=a&password=MOCK",
+        "db.url, jdbc:sqlserver://db;Pwd=MOCK",
+        "db.url, jdbc:oracle:thin:scott/MOCK@db:1521:x",
+        "cache, redis://:MOCK@cache:6379",
+        "header, Bearer MOCK"
+    })
+    void isProperty_credentialByNameOrValue_isOne(String name, String value) {
+        assertThat(Secrets.isProperty(name, value)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max.tokens, 512",
+        "tokenizer, whitespace",
+        "sort.key, name",
+        "render.passes, 3",
+        "cache.bypass, true",
+        "author, Ada",
+        "db.url, jdbc:postgresql://db:5432/x?user=a",
+        "site, https://example.org:8443/a@b"
+    })
+    void isProperty_ordinarySetting_isNone(String name, String value) {
+        assertThat(Secrets.isProperty(name, value)).isFalse();
     }
 }

@@ -37,6 +37,7 @@ class SurroundingsTest {
         System.setProperty("db.password", "x");
         assertThat(Surroundings.read(Surroundings.here(false, false))).doesNotContainKey("-db.password");
         assertThat(Surroundings.read(Surroundings.here(false, true))).containsEntry("-db.password", "x");
+        assertThat(Surroundings.secretProperties()).contains("db.password");
     }
 
     @Test

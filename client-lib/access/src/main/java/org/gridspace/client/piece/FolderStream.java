@@ -47,6 +47,16 @@ public final class FolderStream {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+        write(folder, all, to);
+    }
+
+    /**
+     * Writes some of the files and folders in a folder.
+     *
+     * @param all the files and folders to write, sorted
+     * @throws IOException if one cannot be read, or if there are more than {@link #MOST_FILES} or they lie deeper than {@link #MOST_DEPTH}
+     */
+    public static void write(Path folder, List<Path> all, OutputStream to) throws IOException {
         requireFew(all.size(), MOST_FILES);
         ZipOutputStream zip = new ZipOutputStream(to);
         zip.setLevel(Deflater.NO_COMPRESSION);

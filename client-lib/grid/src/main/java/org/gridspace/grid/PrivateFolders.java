@@ -1,0 +1,60 @@
+package org.gridspace.grid;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.gridspace.disk.UserFolder;
+import org.gridspace.keys.KeyFolder;
+
+/**
+ * The folders that are never sent to a worker, even when they lie on the class path: hidden folders, Gridspace's own folders, and folders with a member's
+ * keys. Immutable.
+ *
+ * @param gridspace the real paths of the folders in which Gridspace keeps secrets
+ */
+record PrivateFolders(List<Path> gridspace) {
+    /** Returns those of this user and machine. */
+    static PrivateFolders ofUser() {
+        return new PrivateFolders(List.of(real(UserFolder.own()), real(UserFolder.ofMachine())));
+    }
+
+    /**
+     * Returns whether a file or folder must stay on this machine. Links are followed. A class path entry that itself lies inside a hidden folder or
+     * Gridspace's own, such as a folder of compiled classes, was named on purpose and is sent.
+     *
+     * @param entry the folder that is on the class path
+     * @param found {@code entry} itself, or something below it
+     */
+    boolean contains(Path entry, Path found) {
+        boolean isFolder = Files.isDirectory(found);
+        if (!isFolder && !Files.isSymbolicLink(found)) {
+            return false; // its folder has been checked
+        }
+        if (isFolder
+                && !found.equals(entry)
+                && String.valueOf(found.getFileName()).startsWith(".")) {
+            return true;
+        }
+        Path real = real(found);
+        Path folder = isFolder ? real : real.getParent();
+        if (folder != null && new KeyFolder(folder).hasKeys()) {
+            return true;
+        }
+        Path root = real(entry);
+        return gridspace.stream()
+                .anyMatch(own -> real.startsWith(own) && !(isBelow(root, own) && real.startsWith(root)));
+    }
+
+    private static boolean isBelow(Path inner, Path outer) {
+        return inner.startsWith(outer) && !inner.equals(outer);
+    }
+
+    private static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException missing) {
+            return path.toAbsolutePath().normalize();
+        }
+    }
+}
