@@ -1,7 +1,7 @@
 @echo off
 rem The launcher for Windows: in bin\ of an unpacked archive, or in a source checkout that is built. It needs a Java 17 or later, in JAVA_HOME or on the path.
 setlocal
-set "dist=%~dp0console\target\dist"
+set "dist=%~dp0app\cli\target\dist"
 if exist "%~dp0..\lib\" set "dist=%~dp0.."
 if not exist "%dist%\lib\" goto unbuilt
 

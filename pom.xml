@@ -13,9 +13,9 @@
   </licenses>
 
   <modules>
-    <module>bom</module>
-    <module>river</module>
-    <module>testkit</module>
+    <module>client-lib/bom</module>
+    <module>client-lib/river</module>
+    <module>testing/testkit</module>
     <module>client-lib/protocol</module>
     <module>client-lib/codec</module>
     <module>client-lib/shared</module>
@@ -24,20 +24,20 @@
     <module>client-lib/discovery</module>
     <module>client-lib/grid</module>
     <module>client-lib</module>
-    <module>maven-plugin</module>
+    <module>client-lib/maven-plugin</module>
     <module>policy</module>
-    <module>engine</module>
-    <module>space-server</module>
+    <module>space-server/engine</module>
+    <module>space-server/server</module>
     <module>lookup-tracker</module>
-    <module>child</module>
-    <module>worker</module>
-    <module>local</module>
+    <module>worker/sandbox-runtime</module>
+    <module>worker/daemon</module>
+    <module>app/embedded</module>
     <module>examples</module>
-    <module>benchmarks</module>
-    <module>verify</module>
-    <module>console-web</module>
-    <module>console</module>
-    <module>parity</module>
+    <module>testing/benchmarks</module>
+    <module>testing/simulation</module>
+    <module>space-server/web-ui</module>
+    <module>app/cli</module>
+    <module>testing/library-compat</module>
   </modules>
 
   <properties>
@@ -106,14 +106,14 @@
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-space</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-tracker</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-child</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-sandbox-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-local</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-examples</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-benchmarks</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-verify</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-console-web</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-web-ui</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
@@ -215,7 +215,7 @@
             <environmentVariables><GRIDSPACE_KEYS>none</GRIDSPACE_KEYS></environmentVariables> <!-- whatever grid this machine has joined -->
             <systemPropertyVariables>
               <gridspace.test.reports>${project.build.directory}/surefire-reports</gridspace.test.reports>
-              <gridspace.test.machine>${maven.multiModuleProjectDirectory}/testkit/target/machine.lock</gridspace.test.machine>
+              <gridspace.test.machine>${maven.multiModuleProjectDirectory}/testing/testkit/target/machine.lock</gridspace.test.machine>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -304,7 +304,7 @@
               <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>${checkstyle.version}</version></dependency>
             </dependencies>
             <configuration>
-              <configLocation>${maven.multiModuleProjectDirectory}/build/checkstyle.xml</configLocation>
+              <configLocation>${maven.multiModuleProjectDirectory}/testing/build/checkstyle.xml</configLocation>
               <includeTestSourceDirectory>true</includeTestSourceDirectory>
               <sourceDirectories><sourceDirectory>${project.build.sourceDirectory}</sourceDirectory></sourceDirectories>
               <consoleOutput>true</consoleOutput>

@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
-# deb.sh [FOLDER]: makes the Debian package of this checkout, in FOLDER or in console/target, and prints its name. It needs dpkg-deb, and not root.
+# deb.sh [FOLDER]: makes the Debian package of this checkout, in FOLDER or in app/cli/target, and prints its name. It needs dpkg-deb, and not root.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(dirname "$here")
-dist=$root/console/target/dist
-out=${1:-$root/console/target}
+dist=$root/app/cli/target/dist
+out=${1:-$root/app/cli/target}
 # Whoever has just built it says so.
 [ -n "${GRIDSPACE_BUILT:-}" ] || "$root/gridspace" --version > /dev/null
 
 # A later commit makes a later version; a snapshot comes before its release.
-release=$(basename "$dist"/lib/gridspace-console-[0-9]*.jar .jar)
-release=${release#gridspace-console-}
+release=$(basename "$dist"/lib/gridspace-cli-[0-9]*.jar .jar)
+release=${release#gridspace-cli-}
 moment=$(git -C "$root" log -1 --format=%ct 2> /dev/null || date +%s)
 version=${GRIDSPACE_DEB_VERSION:-${release/-SNAPSHOT/"~$(date -u -d "@$moment" +%Y%m%d%H%M%S)"}}
 

@@ -3,7 +3,7 @@
 # needed, only mmdebstrap: the image is a small Debian 12 with the package in it, fetched from Debian's mirror or from those that are named.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
-out=${1:-$here/../console/target/gridspace-image.tar}
+out=${1:-$here/../app/cli/target/gridspace-image.tar}
 shift || true
 command -v mmdebstrap > /dev/null || { echo "image.sh: mmdebstrap is needed (apt-get install mmdebstrap)" >&2; exit 1; }
 

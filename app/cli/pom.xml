@@ -5,8 +5,9 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>gridspace-console</artifactId>
+  <artifactId>gridspace-cli</artifactId>
   <description>The command line gridspace</description>
 
   <dependencies>
@@ -16,8 +17,8 @@
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-local</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-examples</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-benchmarks</artifactId></dependency>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-verify</artifactId></dependency>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-console-web</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-simulation</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-web-ui</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-bom</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <!-- lies beside the others for gridspace new, and is never loaded here -->
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-maven-plugin</artifactId><scope>runtime</scope></dependency>
@@ -122,7 +123,7 @@
               <arguments>
                 <argument>-c</argument>
                 <argument>rm -rf "$1/runtime-image" &amp;&amp; cp -a "$0" "$1/"</argument>
-                <argument>${maven.multiModuleProjectDirectory}/child/target/runtime-image</argument>
+                <argument>${maven.multiModuleProjectDirectory}/worker/sandbox-runtime/target/runtime-image</argument>
                 <argument>${project.build.directory}/dist</argument>
               </arguments>
             </configuration>
@@ -137,7 +138,7 @@
               <arguments>
                 <argument>-c</argument>
                 <argument>rm -rf "$1/peers" &amp;&amp; cp -a "$0" "$1/"</argument>
-                <argument>${maven.multiModuleProjectDirectory}/benchmarks/target/peers</argument>
+                <argument>${maven.multiModuleProjectDirectory}/testing/benchmarks/target/peers</argument>
                 <argument>${project.build.directory}/dist</argument>
               </arguments>
             </configuration>
@@ -180,7 +181,7 @@
               <executable>sh</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>cp "$0"/*/target/gridspace-*-"$2".pom "$1/lib/"</argument>
+                <argument>cp "$0"/*/target/gridspace-*-"$2".pom "$0"/*/*/target/gridspace-*-"$2".pom "$1/lib/"</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${project.build.directory}/dist</argument>
                 <argument>${project.version}</argument>
@@ -192,7 +193,7 @@
             <phase>package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>${maven.multiModuleProjectDirectory}/build/share-classes.sh</executable>
+              <executable>${maven.multiModuleProjectDirectory}/packaging/share-classes.sh</executable>
               <arguments>
                 <argument>${project.build.directory}/dist</argument>
               </arguments>
@@ -219,7 +220,7 @@
                 <phase>package</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>${maven.multiModuleProjectDirectory}/build/archive.sh</executable>
+                  <executable>${maven.multiModuleProjectDirectory}/packaging/archive.sh</executable>
                   <arguments>
                     <argument>${maven.multiModuleProjectDirectory}</argument>
                     <argument>${project.build.directory}/dist</argument>

@@ -5,6 +5,7 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-local</artifactId>
   <description>Grid.local: an embedded grid whose workers are real sandboxed processes</description>

@@ -5,6 +5,7 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-river</artifactId>
   <description>Apache River 2.2.3 in one artifact, free of the activation package that JDK 17 no longer has</description>

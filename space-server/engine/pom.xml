@@ -5,6 +5,7 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-engine</artifactId>
   <description>The whole meaning of a space: its state machine, and the bytes of its commands and images</description>

@@ -5,8 +5,9 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>gridspace-console-web</artifactId>
+  <artifactId>gridspace-web-ui</artifactId>
   <description>A look into spaces with a browser</description>
 
   <dependencies>

@@ -5,6 +5,7 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-benchmarks</artifactId>
   <description>JMH benchmarks, and the comparison of whole processes that gridspace bench runs</description>
@@ -82,7 +83,7 @@
               <arguments>
                 <argument>${project.basedir}/src/main/peers/make.sh</argument>
                 <argument>${java.home}/bin/javac</argument>
-                <argument>${maven.multiModuleProjectDirectory}/river/src/main/java/org/gridspace/river/activation</argument>
+                <argument>${maven.multiModuleProjectDirectory}/client-lib/river/src/main/java/org/gridspace/river/activation</argument>
                 <argument>${peers}</argument>
               </arguments>
             </configuration>

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # stored-space.sh COMMIT DIST NAME [BYTES]: makes NAME.zip among the resources of StoredSpacesTest: the directory of a killed host of a
-# release, and a backup. COMMIT is the release, DIST its console/target/dist, built. With BYTES the host makes a snapshot whenever its log
+# release, and a backup. COMMIT is the release, DIST its folder target/dist, built. With BYTES the host makes a snapshot whenever its log
 # has grown by so much, instead of by 64 MiB. The tests of this checkout have to be compiled.
 set -euo pipefail
 commit=$1 dist=$2 name=$3 bytes=${4:-}
-root=$(cd "$(dirname "$0")/.." && pwd)
+root=$(cd "$(dirname "$0")/../.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -14,5 +14,5 @@ if [ -n "$bytes" ]; then
   javac -proc:none -cp "$dist/lib/*" -d "$work/classes" "$work/RaftHostConfig.java"
 fi
 mkdir "$work/stored"
-java -cp "$work/classes:$dist/lib/*:$root/space-server/target/test-classes" org.gridspace.client.StoredSpaceMaker \
-  "$work/stored" "$root/space-server/src/test/resources/org/gridspace/client/$name.zip"
+java -cp "$work/classes:$dist/lib/*:$root/space-server/server/target/test-classes" org.gridspace.client.StoredSpaceMaker \
+  "$work/stored" "$root/space-server/server/src/test/resources/org/gridspace/client/$name.zip"

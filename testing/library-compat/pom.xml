@@ -5,8 +5,9 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>gridspace-parity</artifactId>
+  <artifactId>gridspace-library-compat</artifactId>
   <description>Tests that a task does what a thread does, with a hundred libraries and with the JDK</description>
 
   <properties>
@@ -18,7 +19,7 @@
     <!-- what the programs have on their class path; the rest is for those that start them -->
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-local</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-console</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>eu.maveniverse.maven.mima</groupId><artifactId>context</artifactId><scope>test</scope></dependency>
     <dependency><groupId>eu.maveniverse.maven.mima.runtime</groupId><artifactId>standalone-static</artifactId><scope>test</scope></dependency>

@@ -5,8 +5,9 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>gridspace-verify</artifactId>
+  <artifactId>gridspace-simulation</artifactId>
   <description>Histories, their checker, and the simulation behind gridspace verify</description>
 
   <dependencies>

@@ -5,6 +5,7 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-testkit</artifactId>
   <description>Test support shared by all modules: architecture rules, manual clock, seeded generators, invariants</description>

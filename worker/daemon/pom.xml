@@ -5,17 +5,18 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-worker</artifactId>
   <description>Takes tasks, runs them in sandboxed child processes, writes their results</description>
 
   <properties>
-    <argLine>-XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/build/optimize-hashes.json"</argLine>
+    <argLine>-XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/testing/build/optimize-hashes.json"</argLine>
   </properties>
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-policy</artifactId></dependency>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-child</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-sandbox-runtime</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>

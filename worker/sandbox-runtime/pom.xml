@@ -5,8 +5,9 @@
     <groupId>org.gridspace</groupId>
     <artifactId>gridspace-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>gridspace-child</artifactId>
+  <artifactId>gridspace-sandbox-runtime</artifactId>
   <description>What runs inside the sandbox: loads a job's jar and runs its tasks</description>
 
   <properties>

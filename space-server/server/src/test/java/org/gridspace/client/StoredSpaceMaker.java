@@ -21,7 +21,7 @@ import stranger.Goods;
 
 /**
  * Makes what {@link StoredSpacesTest} opens: the directory of a host that was killed while a client used its space. It runs with the classes of the release whose host that is;
- * {@code build/stored-space.sh} starts it.
+ * {@code testing/build/stored-space.sh} starts it.
  */
 @SuppressWarnings("checkstyle:RegexpSinglelineJava") // a program of the command line
 public final class StoredSpaceMaker {

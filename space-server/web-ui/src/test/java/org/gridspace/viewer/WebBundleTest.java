@@ -48,7 +48,8 @@ class WebBundleTest {
                     .append('\n');
         }
         assertThat(Files.readString(BUNDLE.resolve("sources.sha256")).strip())
-                .as("the console's pages were changed and not built: run `npm ci && npm run build` in console-web/web")
+                .as(
+                        "the console's pages were changed and not built: run `npm ci && npm run build` in space-server/web-ui/web")
                 .isEqualTo(hash(all.toString()));
     }
 

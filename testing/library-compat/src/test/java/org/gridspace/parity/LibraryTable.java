@@ -5,10 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.gridspace.testkit.Checkout;
 
 /** The page that tells people what differs. Static functions. */
 final class LibraryTable {
-    private static final Path PAGE = Path.of("..", "docs", "libraries-in-tasks.md");
+    private static final Path PAGE = Checkout.file("docs/libraries-in-tasks.md");
     private static final String BEGIN = "<!-- what follows is written by LibrariesTest -->\n";
 
     private LibraryTable() {}

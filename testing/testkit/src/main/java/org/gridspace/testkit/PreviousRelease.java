@@ -88,7 +88,7 @@ public final class PreviousRelease {
     }
 
     private void unpack(Path target) throws IOException {
-        Path checkout = checkout();
+        Path checkout = Checkout.root();
         if (run(checkout, folder.resolve("git.log"), "git", "cat-file", "-e", COMMIT + "^{commit}") != 0) {
             throw new IOException("its commit " + COMMIT + " isn't in the clone " + checkout
                     + ". If that is a shallow one: git fetch --unshallow. What git says: "
@@ -98,16 +98,6 @@ public final class PreviousRelease {
         require(checkout, "git", "archive", "--format=tar", "--output=" + archive, COMMIT);
         require(target, "tar", "-xf", archive.toString());
         Files.delete(archive);
-    }
-
-    private static Path checkout() throws IOException {
-        Path here = Path.of("").toAbsolutePath();
-        for (Path folder = here; folder != null; folder = folder.getParent()) {
-            if (Files.exists(folder.resolve(".git"))) {
-                return folder;
-            }
-        }
-        throw new IOException("it comes from git, and " + here + " isn't in a clone");
     }
 
     private void build() throws IOException {

@@ -25,7 +25,7 @@ class TestSummaryTest {
 
     @BeforeEach
     void copyLauncher() throws IOException {
-        Files.copy(Path.of("..", "gridspace"), checkout.resolve("gridspace"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(Checkout.file("gridspace"), checkout.resolve("gridspace"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.createDirectory(checkout.resolve("bin"));
         for (String installer : List.of("apt-get", "apt-cache")) {
             program(installer, "");

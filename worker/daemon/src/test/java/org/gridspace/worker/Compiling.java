@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.gridspace.testkit.Checkout;
 
 /** How JVMs compile that tests start, and that hash the tests' class path: as the tests' own do. */
 public final class Compiling {
-    private static final Path DIRECTIVES =
-            Path.of("..", "build", "optimize-hashes.json").toAbsolutePath();
+    private static final Path DIRECTIVES = Checkout.file("testing/build/optimize-hashes.json");
 
     private Compiling() {}
 

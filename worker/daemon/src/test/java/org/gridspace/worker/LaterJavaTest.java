@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.testkit.Checkout;
 import org.gridspace.worker.sandbox.Jdks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +91,7 @@ class LaterJavaTest {
                 "--tracker",
                 testGrid.network().trackers().get(0).toString(),
                 "--policy",
-                Path.of("..", "policy", "worker.policy").toString(),
+                Checkout.file("policy/worker.policy").toString(),
                 "--slots",
                 "1",
                 "--until-eof");

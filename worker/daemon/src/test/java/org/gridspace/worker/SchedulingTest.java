@@ -24,6 +24,7 @@ import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.Share;
+import org.gridspace.testkit.Checkout;
 import org.gridspace.worker.idle.Hours;
 import org.gridspace.worker.idle.When;
 import org.junit.jupiter.api.AfterAll;
@@ -57,7 +58,7 @@ class SchedulingTest {
                 .withHold(Duration.ofMinutes(1))
                 .withSandbox(null)
                 .withRights(
-                        Files.readString(Path.of("../policy/worker.policy")).replace("\"256m\"", "\"" + heap + "\""))
+                        Files.readString(Checkout.file("policy/worker.policy")).replace("\"256m\"", "\"" + heap + "\""))
                 .withLending(new Lending(Map.of(), Set.of(labels), when));
     }
 

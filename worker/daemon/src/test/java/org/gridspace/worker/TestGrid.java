@@ -22,6 +22,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.grid.Grid;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.StatusEntry;
+import org.gridspace.testkit.Checkout;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 
@@ -29,7 +30,7 @@ import org.gridspace.tracker.TrackerServer;
 final class TestGrid implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(120);
     static final String SPACE = "test";
-    private static final Path POLICY = Path.of("..", "policy", "worker.policy");
+    private static final Path POLICY = Checkout.file("policy/worker.policy");
 
     private final TrackerServer tracker;
     private final TestSpace space;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.testkit.Checkout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +69,7 @@ class PackagedGridTest {
 
     /** Makes the program and the package; answers where that is. */
     private String pack() throws InterruptedException {
-        Path packaging = Path.of("..", "packaging").toAbsolutePath();
+        Path packaging = Checkout.file("packaging");
         String deb = run(List.of(), "GRIDSPACE_BUILT=yes " + packaging + "/deb.sh " + folder);
         String program = NearProgram.class.getName();
         run(

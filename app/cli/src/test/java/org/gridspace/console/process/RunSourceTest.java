@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.gridspace.testkit.Checkout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,7 @@ class RunSourceTest {
     @ParameterizedTest
     @MethodSource("javas")
     void run_programOfTheReadme_printsSquares(List<String> java) throws Exception {
-        Matcher code = CODE.matcher(Files.readString(Path.of("../README.md")));
+        Matcher code = CODE.matcher(Files.readString(Checkout.file("README.md")));
         assertThat(code.find()).isTrue();
         Files.writeString(folder.resolve("Squares.java"), code.group(1));
         try (Launched run = Launched.gridspaceIn(folder, java, "run", "Squares.java")) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.gridspace.testkit.Checkout;
 
 /** A folder like that of an unpacked archive: launcher, jars, policies, runtime image. Code must be there, not linked to. */
 final class Unpacked {
@@ -23,9 +24,8 @@ final class Unpacked {
                 throw new IOException("can't copy " + part);
             }
         }
-        Path root = Path.of("").toAbsolutePath().getParent();
         Files.createDirectory(home.resolve("bin"));
-        Files.copy(root.resolve("gridspace"), home.resolve("bin/gridspace"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(Checkout.file("gridspace"), home.resolve("bin/gridspace"), StandardCopyOption.COPY_ATTRIBUTES);
         return new Unpacked(home);
     }
 

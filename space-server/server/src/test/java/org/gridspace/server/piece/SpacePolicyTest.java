@@ -10,6 +10,7 @@ import java.security.Policy;
 import java.security.ProtectionDomain;
 import java.security.URIParameter;
 import java.security.cert.Certificate;
+import org.gridspace.testkit.Checkout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +22,8 @@ class SpacePolicyTest {
         System.setProperty("gridspace.home", home.toString());
         Policy policy = Policy.getInstance(
                 "JavaPolicy",
-                new URIParameter(Path.of("../policy/space.policy").toRealPath().toUri()));
+                new URIParameter(
+                        Checkout.file("policy/space.policy").toRealPath().toUri()));
         var host = new ProtectionDomain(
                 new CodeSource(home.resolve("lib/a.jar").toUri().toURL(), (Certificate[]) null), null);
         String temporary = System.getProperty("java.io.tmpdir");
