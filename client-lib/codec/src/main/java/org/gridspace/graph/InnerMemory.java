@@ -4,14 +4,42 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
+import org.jspecify.annotations.Nullable;
 
-/** Static fields of records and lambdas, which {@code sun.misc.Unsafe} doesn't tell: by what the JDK has for itself. No state. */
+/**
+ * Accesses fields through the JDK's internal {@code Unsafe}, where {@code sun.misc.Unsafe} does not: for static fields of records and lambdas, and on a Java
+ * that warns about the memory access methods or denies them (JEP 498). No state.
+ */
 final class InnerMemory {
-    private static final MethodHandle BASE = method("staticFieldBase", Object.class, Field.class);
-    private static final MethodHandle OFFSET = method("staticFieldOffset", long.class, Field.class);
-    private static final MethodHandle VALUE = method("getReference", Object.class, Object.class, long.class);
-
     private InnerMemory() {}
+
+    /** Method handles take time to link, so these are apart from those that older Javas never need. */
+    private static final class Statics {
+        static final MethodHandle BASE = method("staticFieldBase", Object.class, Field.class);
+        static final MethodHandle OFFSET = method("staticFieldOffset", long.class, Field.class);
+        static final MethodHandle GET = method("getReference", Object.class, Object.class, long.class);
+    }
+
+    private static final class Instances {
+        static final MethodHandle OFFSET = method("objectFieldOffset", long.class, Field.class);
+        static final MethodHandle PUT = putter("putReference", Object.class);
+        static final MethodHandle GET_BYTE = getter("getByte", byte.class);
+        static final MethodHandle GET_SHORT = getter("getShort", short.class);
+        static final MethodHandle GET_INT = getter("getInt", int.class);
+        static final MethodHandle GET_LONG = getter("getLong", long.class);
+        static final MethodHandle PUT_BYTE = putter("putByte", byte.class);
+        static final MethodHandle PUT_SHORT = putter("putShort", short.class);
+        static final MethodHandle PUT_INT = putter("putInt", int.class);
+        static final MethodHandle PUT_LONG = putter("putLong", long.class);
+    }
+
+    private static MethodHandle getter(String name, Class<?> type) {
+        return method(name, type, Object.class, long.class);
+    }
+
+    private static MethodHandle putter(String name, Class<?> type) {
+        return method(name, void.class, Object.class, long.class, type);
+    }
 
     private static MethodHandle method(String name, Class<?> result, Class<?>... parameters) {
         MethodHandles.Lookup all = Memory.Lookup.ALL;
@@ -22,19 +50,83 @@ final class InnerMemory {
             return all.findVirtual(type, name, MethodType.methodType(result, parameters))
                     .bindTo(its);
         } catch (Throwable e) {
-            Failures.throwUnchecked(e);
-            throw new IllegalStateException("this Java's records can't be looked into", e);
+            throw unchecked(e);
         }
     }
 
-    /** The value of a static field whose class has been initialized. */
+    private static RuntimeException unchecked(Throwable e) {
+        Failures.throwUnchecked(e);
+        return new IllegalStateException(Memory.NO_ACCESS, e);
+    }
+
+    /** Returns the value of a static field whose class has been initialized. */
     static Object constant(Field field) {
         try {
-            Object base = (Object) BASE.invokeExact(field);
-            return (Object) VALUE.invokeExact(base, (long) OFFSET.invokeExact(field));
+            return get((Object) Statics.BASE.invokeExact(field), (long) Statics.OFFSET.invokeExact(field));
         } catch (Throwable e) {
-            Failures.throwUnchecked(e);
-            throw new IllegalStateException(e); // they throw nothing
+            throw unchecked(e);
+        }
+    }
+
+    static long offset(Field field) {
+        try {
+            return (long) Instances.OFFSET.invokeExact(field);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    static Object get(Object holder, long offset) {
+        try {
+            return (Object) Statics.GET.invokeExact(holder, offset);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    static void set(Object holder, long offset, @Nullable Object value) {
+        try {
+            Instances.PUT.invokeExact(holder, offset, value);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    static long number(Object holder, long offset, char type) {
+        try {
+            return switch (type) {
+                case 'Z', 'B' -> (byte) Instances.GET_BYTE.invokeExact(holder, offset);
+                case 'C' -> (char) (short) Instances.GET_SHORT.invokeExact(holder, offset);
+                case 'S' -> (short) Instances.GET_SHORT.invokeExact(holder, offset);
+                case 'I', 'F' -> (int) Instances.GET_INT.invokeExact(holder, offset);
+                default -> (long) Instances.GET_LONG.invokeExact(holder, offset);
+            };
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    static void setNumber(Object holder, long offset, char type, long value) {
+        try {
+            switch (type) {
+                case 'Z' -> {
+                    Instances.PUT_BYTE.invokeExact(holder, offset, (byte) (value == 0 ? 0 : 1));
+                }
+                case 'B' -> {
+                    Instances.PUT_BYTE.invokeExact(holder, offset, (byte) value);
+                }
+                case 'C', 'S' -> {
+                    Instances.PUT_SHORT.invokeExact(holder, offset, (short) value);
+                }
+                case 'I', 'F' -> {
+                    Instances.PUT_INT.invokeExact(holder, offset, (int) value);
+                }
+                default -> {
+                    Instances.PUT_LONG.invokeExact(holder, offset, value);
+                }
+            }
+        } catch (Throwable e) {
+            throw unchecked(e);
         }
     }
 }

@@ -1,15 +1,37 @@
 package org.gridspace.graph;
 
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import org.jspecify.annotations.Nullable;
 import sun.misc.Unsafe;
+import sun.reflect.ReflectionFactory;
 
 /** What reflection keeps to itself: fields of the JDK's objects, and objects without a constructor. No state. */
 final class Memory {
+    static final String NO_ACCESS =
+            "Gridspace cannot copy objects on this Java: start it with --sun-misc-unsafe-memory-access=allow";
+
+    private static final int FIRST_JAVA_THAT_WARNS = 24;
     private static final Unsafe UNSAFE = unsafe();
 
+    /** Whether {@code sun.misc.Unsafe} accesses memory without a warning. It is preferred then, because it needs no time to start. */
+    private static final boolean DIRECT = isDirectAccessAllowed();
+
     private Memory() {}
+
+    private static boolean isDirectAccessAllowed() {
+        int java = Runtime.version().feature();
+        if (java < FIRST_JAVA_THAT_WARNS - 1) {
+            return true; // the option does not exist, and a security manager may hide properties
+        }
+        try {
+            String mode = System.getProperty("sun.misc.unsafe.memory.access");
+            return mode == null ? java < FIRST_JAVA_THAT_WARNS : mode.equals("allow");
+        } catch (SecurityException e) {
+            return true; // only Java 23 gets here, which does not warn
+        }
+    }
 
     private static Unsafe unsafe() {
         try {
@@ -33,23 +55,30 @@ final class Memory {
     /** Where a field is in its object; -1 for those of records and lambdas. */
     static long offset(Field field) {
         Class<?> owner = field.getDeclaringClass();
-        return owner.isRecord() || owner.isHidden() ? -1 : UNSAFE.objectFieldOffset(field);
+        if (owner.isRecord() || owner.isHidden()) {
+            return -1;
+        }
+        return DIRECT ? UNSAFE.objectFieldOffset(field) : InnerMemory.offset(field);
     }
 
     /** The value of a static field whose class has been initialized. */
     static Object constant(Field field) {
         Class<?> owner = field.getDeclaringClass();
-        return owner.isRecord() || owner.isHidden()
+        return !DIRECT || owner.isRecord() || owner.isHidden()
                 ? InnerMemory.constant(field)
                 : UNSAFE.getObject(UNSAFE.staticFieldBase(field), UNSAFE.staticFieldOffset(field));
     }
 
     static Object get(Object holder, long offset) {
-        return UNSAFE.getObject(holder, offset);
+        return DIRECT ? UNSAFE.getObject(holder, offset) : InnerMemory.get(holder, offset);
     }
 
     static void set(Object holder, long offset, @Nullable Object value) {
-        UNSAFE.putObject(holder, offset, value);
+        if (DIRECT) {
+            UNSAFE.putObject(holder, offset, value);
+        } else {
+            InnerMemory.set(holder, offset, value);
+        }
     }
 
     /** Another object with the same in its fields. */
@@ -65,6 +94,9 @@ final class Memory {
     }
 
     static long number(Object holder, long offset, char type) {
+        if (!DIRECT) {
+            return InnerMemory.number(holder, offset, type);
+        }
         return switch (type) {
             case 'Z' -> UNSAFE.getBoolean(holder, offset) ? 1 : 0;
             case 'B' -> UNSAFE.getByte(holder, offset);
@@ -76,6 +108,10 @@ final class Memory {
     }
 
     static void setNumber(Object holder, long offset, char type, long value) {
+        if (!DIRECT) {
+            InnerMemory.setNumber(holder, offset, type, value);
+            return;
+        }
         switch (type) {
             case 'Z' -> UNSAFE.putBoolean(holder, offset, value != 0);
             case 'B' -> UNSAFE.putByte(holder, offset, (byte) value);
@@ -88,16 +124,28 @@ final class Memory {
 
     /** Sees everything. In a class of its own, since few graphs need it. */
     static final class Lookup {
+        private static final int TRUSTED = -1;
+
         static final MethodHandles.Lookup ALL = all();
 
         private Lookup() {}
 
         private static MethodHandles.Lookup all() {
             try {
-                return (MethodHandles.Lookup) constant(MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP"));
-            } catch (NoSuchFieldException e) {
-                throw new IllegalStateException("this Java's lambdas can't be looked into", e);
+                return DIRECT
+                        ? (MethodHandles.Lookup) constant(MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP"))
+                        : constructed();
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(NO_ACCESS, e);
             }
+        }
+
+        /** Calls the private constructor with which the JDK makes its own lookup. */
+        private static MethodHandles.Lookup constructed() throws ReflectiveOperationException {
+            Constructor<?> own = MethodHandles.Lookup.class.getDeclaredConstructor(Class.class, Class.class, int.class);
+            return (MethodHandles.Lookup) ReflectionFactory.getReflectionFactory()
+                    .newConstructorForSerialization(MethodHandles.Lookup.class, own)
+                    .newInstance(Object.class, null, TRUSTED);
         }
     }
 }
