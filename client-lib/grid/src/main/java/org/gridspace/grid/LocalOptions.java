@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.disk.ControlGroup;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,7 @@ public record LocalOptions(
     public static final class Builder {
 
         private final List<HostPort> network = new ArrayList<>();
-        private int workers = Runtime.getRuntime().availableProcessors();
+        private int workers = ControlGroup.availableProcessors();
         private @Nullable Long memoryBytes;
         private @Nullable Duration time;
         private @Nullable Path policy;

@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gridspace.disk.ControlGroup;
 
 /** How much memory a worker's children may take. No state. */
 public final class MachineMemory {
@@ -20,7 +21,7 @@ public final class MachineMemory {
         long all = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
                 ? system.getTotalMemorySize()
                 : Runtime.getRuntime().maxMemory() * 4; // the JVM takes a quarter by itself
-        return Math.max(LEAST, all / 4 * 3);
+        return Math.max(LEAST, Math.min(all, ControlGroup.own().memoryBytes()) / 4 * 3);
     }
 
     /**

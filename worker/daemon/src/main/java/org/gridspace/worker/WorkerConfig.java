@@ -3,6 +3,7 @@ package org.gridspace.worker;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.disk.ControlGroup;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.PolicyFile;
@@ -69,7 +70,7 @@ public record WorkerConfig(
         return new WorkerConfig(
                 GridNetwork.loopback(),
                 policy,
-                Math.min(MAX_SLOTS, Runtime.getRuntime().availableProcessors()),
+                Math.min(MAX_SLOTS, ControlGroup.availableProcessors()),
                 null,
                 OwnerSecret.localFile(),
                 USUAL_HOLD,

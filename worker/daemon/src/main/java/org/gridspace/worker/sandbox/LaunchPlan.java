@@ -88,7 +88,7 @@ final class LaunchPlan {
             Path inputs)
             throws IOException {
         requireTools(profile.scratch() && level.guard(profile) != Guard.ALL);
-        Path bwrap = Tools.find("bwrap").orElseThrow();
+        Path bwrap = Tools.bubblewrap().orElseThrow();
         Path prlimit = Tools.find("prlimit").orElseThrow();
         List<String> command = Walls.around(profile, network, image, bwrap, prlimit, inputs);
         if (filter != null) {

@@ -11,8 +11,8 @@ enum OsPackage {
     UTIL_LINUX("util-linux", "util-linux", "util-linux"),
     /** The program {@code stat}. */
     COREUTILS("coreutils", "coreutils", "coreutils"),
-    /** A Java with a security manager. */
-    JAVA("openjdk-17-jre-headless", "java-17-openjdk-headless", "openjdk17-jre-headless");
+    /** A Java with a security manager. Debian 12 has no 21, and Debian 13 no 17. */
+    JAVA("openjdk-21-jre-headless or openjdk-17-jre-headless", "java-21-openjdk-headless", "openjdk21-jre-headless");
 
     private final String debian;
     private final String fedora;

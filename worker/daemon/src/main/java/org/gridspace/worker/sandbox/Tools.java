@@ -4,27 +4,71 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.gridspace.disk.Os;
 
 /** Programs of the operating system that a sandbox is built with. No state. */
 final class Tools {
     private static final String[] PLACES = {"/usr/bin", "/bin", "/usr/local/bin", "/usr/sbin", "/sbin"};
+    private static final Pattern VERSION = Pattern.compile("\\d{1,9}(\\.\\d{1,9})+");
 
     private Tools() {}
 
     /** The path of a program, looked for where the system keeps its own; never where {@code PATH} says. They are Linux's: others' namesakes don't count. */
     static Optional<Path> find(String name) {
-        if (!Os.isLinux()) {
-            return Optional.empty();
+        return all(name).findFirst();
+    }
+
+    private static Stream<Path> all(String name) {
+        return Os.isLinux()
+                ? Stream.of(PLACES).map(place -> Path.of(place, name)).filter(Tools::isExecutable)
+                : Stream.empty();
+    }
+
+    private static boolean isExecutable(Path program) {
+        try {
+            return Files.isExecutable(program);
+        } catch (SecurityException notGranted) {
+            return false;
         }
-        for (String place : PLACES) {
-            Path path = Path.of(place, name);
-            if (Files.isExecutable(path)) {
-                return Optional.of(path);
+    }
+
+    /** Returns the newest {@code bwrap}, so that one built in {@code /usr/local} replaces a distribution's that is too old. */
+    static Optional<Path> bubblewrap() {
+        return newest(all("bwrap").toList());
+    }
+
+    /** Returns the program whose {@code --version} is highest; of equal ones, the first. */
+    static Optional<Path> newest(List<Path> programs) {
+        Path newest = null;
+        for (Path program : programs) {
+            if (newest == null || !isSame(program, newest) && Arrays.compare(version(program), version(newest)) > 0) {
+                newest = program;
             }
         }
-        return Optional.empty();
+        return Optional.ofNullable(newest);
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static int[] version(Path program) {
+        Matcher version = VERSION.matcher(ask(program, "--version"));
+        return version.find()
+                ? Stream.of(version.group().split("\\."))
+                        .mapToInt(Integer::parseInt)
+                        .toArray()
+                : new int[0];
     }
 
     /**
@@ -35,15 +79,20 @@ final class Tools {
     }
 
     private static boolean isWhole(Path setpriv) {
+        String options = ask(setpriv, "--help");
+        return options.contains("--reuid") && options.contains("--pdeathsig");
+    }
+
+    /** Returns what a program prints for an option; nothing if it cannot be started. */
+    private static String ask(Path program, String option) {
         try {
-            Process asked = new ProcessBuilder(setpriv.toString(), "--help")
+            Process asked = new ProcessBuilder(program.toString(), option)
                     .redirectErrorStream(true)
                     .start();
             asked.getOutputStream().close();
-            String options = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return options.contains("--reuid") && options.contains("--pdeathsig");
+            return new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            return false;
+            return "";
         }
     }
 
