@@ -24,18 +24,23 @@ install "$here/debian/as-node" "$share/bin/"
 install -D "$here/debian/gridspace" "$stage/usr/bin/gridspace"
 cp -a "$dist"/{lib,codebase,peers,policy,runtime-image,tools} "$share/"
 install -D -m 644 "$here/debian/node.conf" "$stage/etc/gridspace/node.conf"
-install -D -m 644 "$here/debian/gridspace.service" "$stage/lib/systemd/system/gridspace.service"
+install -D -m 644 "$here/debian/gridspace.service" "$stage/usr/lib/systemd/system/gridspace.service"
 install -D -m 644 "$here/debian/user.service" "$stage/usr/lib/systemd/user/gridspace.service"
+install -D -m 644 "$here/apparmor/gridspace" "$share/apparmor/gridspace"
 mkdir -p "$doc"
 cp -r "$root/README.md" "$root/docs" "$doc/"
 cat "$root/NOTICE" - <<< $'\nThe Apache License 2.0 is in /usr/share/common-licenses/Apache-2.0.' > "$doc/copyright"
 chmod -R u=rwX,go=rX "$stage"
 
 kilobytes=$(du -sk "$stage" | cut -f 1)
-install -D -t "$stage/DEBIAN" "$here"/debian/{postinst,prerm,postrm}
+install -D -t "$stage/DEBIAN" "$here"/debian/{preinst,postinst,prerm,postrm}
+for script in preinst prerm postinst; do
+  sed -i "/^#USER_UNITS#$/{r $here/debian/user-units.sh
+d}" "$stage/DEBIAN/$script"
+done
 sed "s/@VERSION@/$version/; s/@KILOBYTES@/$kilobytes/" "$here/debian/control" > "$stage/DEBIAN/control"
 echo /etc/gridspace/node.conf > "$stage/DEBIAN/conffiles"
-(cd "$stage" && find lib usr -type f -print0 | sort -z | xargs -0 md5sum > DEBIAN/md5sums)
+(cd "$stage" && find usr -type f -print0 | sort -z | xargs -0 md5sum > DEBIAN/md5sums)
 
 mkdir -p "$out"
 # Most of it is jars, which are packed already.

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # image.sh [FILE [MIRROR…]]: makes the container image gridspace:latest as a file that `docker load`, `podman load` and `ctr image import` take. No daemon is
 # needed, only mmdebstrap: the image is a small Debian 12 with the package in it, fetched from Debian's mirror or from those that are named.
+# DEBIAN_SUITE=trixie makes it from Debian 13, with Java 21.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 out=${1:-$here/../app/cli/target/gridspace-image.tar}
@@ -12,14 +13,14 @@ trap 'rm -rf "$stage"' EXIT
 chmod 755 "$stage"
 deb=$("$here/deb.sh" "$stage")
 # shellcheck disable=SC2016 # $1 is the hook's
-mmdebstrap --quiet --variant=essential --include=openjdk-17-jre-headless,bubblewrap,adduser \
+mmdebstrap --quiet --variant=essential --include=default-jre-headless,bubblewrap,adduser \
   --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/man/*/*' \
   --customize-hook='chroot "$1" adduser --quiet --system --group --uid 416 --home /var/lib/gridspace --no-create-home gridspace' \
   --customize-hook="upload $(printf %q "$deb") /gridspace.deb" \
   --customize-hook='chroot "$1" sh -ec "dpkg -i /gridspace.deb > /dev/null; rm -f /gridspace.deb /etc/hostname /etc/resolv.conf /etc/apt/sources.list"' \
   --customize-hook="upload $(printf %q "$here/containers/entrypoint") /entrypoint" \
   --customize-hook='chmod 755 "$1/entrypoint"' \
-  bookworm "$stage/layer.tar" "$@"
+  "${DEBIAN_SUITE:-bookworm}" "$stage/layer.tar" "$@"
 
 # The layout of the OCI image specification, and Docker's list beside it.
 blobs=$stage/image/blobs/sha256

@@ -1,12 +1,15 @@
 #!/usr/bin/env bash
 # share-classes.sh DIST: archives the classes that a space loads until it is ready, for the launcher's processes to map and share:
-# they start faster by a third. Java 17 maps it only where it was made, so it is made where it's used, and nothing depends on it.
+# they start faster by a third. Java maps it only where it was made, so it is made where it's used, and nothing depends on it.
 set -uo pipefail
 dist=$1
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 stage=$(mktemp -d)
 groups=rehearsal-$$ # nobody else's
 started=()
+# On Java 24 and later the launcher passes these, and the archive's modules have to match.
+later=(--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
+"$java" -XX:-UsePerfData --illegal-native-access=warn -version 2> /dev/null || later=()
 trap 'kill "${started[@]}" 2> /dev/null; wait; rm -rf "$stage"' EXIT
 
 # Starts a command in the background, and waits until it is ready; JVM options come before --.
@@ -18,7 +21,7 @@ start() {
     shift
   done
   shift
-  "$java" -XX:+UseSerialGC -XX:-UsePerfData "-XX:ErrorFile=$stage/crash" "${options[@]}" -cp "$dist/lib/*" org.gridspace.console.Gridspace "$@" > "$stage/$name" 2>&1 &
+  "$java" -XX:+UseSerialGC -XX:-UsePerfData "${later[@]}" "-XX:ErrorFile=$stage/crash" "${options[@]}" -cp "$dist/lib/*" org.gridspace.console.Gridspace "$@" > "$stage/$name" 2>&1 &
   started+=($!)
   for _ in $(seq 300); do
     grep -qs '^READY' "$stage/$name" && return

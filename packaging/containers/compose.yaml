@@ -42,7 +42,8 @@ services:
     command: [worker]
     secrets: [{source: workers, target: keys.tar}]
     # The sandbox makes namespaces, which Docker's usual profiles forbid. Without these two a worker takes its owner's tasks only.
-    security_opt: ["no-new-privileges:true", "seccomp=unconfined", "apparmor=unconfined"]
+    # On an Ubuntu host, load packaging/apparmor/gridspace and set GRIDSPACE_APPARMOR=gridspace.
+    security_opt: ["no-new-privileges:true", "seccomp=unconfined", "apparmor=${GRIDSPACE_APPARMOR:-unconfined}"]
     depends_on: [tracker]
     deploy:
       replicas: 2

@@ -1,5 +1,8 @@
 # A tracker, three hosts that keep the space `jobs`, and workers; all with keys. See docs/running-a-grid.md.
-#   ./keys.sh tracker-0.gridspace && kubectl create secret generic gridspace-keys --from-file keys && kubectl apply -f kubernetes.yaml
+#   ./keys.sh tracker-0.gridspace
+#   for file in keys/*.tar; do kubectl create secret generic "gridspace-$(basename "$file" .tar)" --from-file "$file"; done
+#   kubectl apply -f kubernetes.yaml
+# Each member has a Secret of its own. Only the tracker's has the key of the certificate authority.
 apiVersion: v1
 kind: Service
 metadata:
@@ -37,7 +40,7 @@ spec:
             - {name: data, mountPath: /var/lib/gridspace}
             - {name: keys, mountPath: /run/secrets/keys.tar, subPath: tracker.tar, readOnly: true}
       volumes:
-        - {name: keys, secret: {secretName: gridspace-keys}}
+        - {name: keys, secret: {secretName: gridspace-tracker}}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
@@ -82,7 +85,9 @@ spec:
             - {name: data, mountPath: /var/lib/gridspace}
             - {name: keys, mountPath: /run/secrets/keys.tar, subPathExpr: $(POD).tar, readOnly: true}
       volumes:
-        - {name: keys, secret: {secretName: gridspace-keys}}
+        - name: keys # the pods share this template, and each mounts only its own file
+          projected:
+            sources: [{secret: {name: gridspace-host-0}}, {secret: {name: gridspace-host-1}}, {secret: {name: gridspace-host-2}}]
   volumeClaimTemplates:
     - metadata: {name: data}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
@@ -102,6 +107,7 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       # The sandbox makes namespaces, which the usual profiles forbid. With them a worker takes its owner's tasks only.
+      # On Ubuntu nodes, load packaging/apparmor/gridspace and use appArmorProfile: {type: Localhost, localhostProfile: gridspace}.
       securityContext: {runAsNonRoot: true, seccompProfile: {type: Unconfined}, appArmorProfile: {type: Unconfined}}
       containers:
         - name: worker
@@ -115,4 +121,4 @@ spec:
           volumeMounts:
             - {name: keys, mountPath: /run/secrets/keys.tar, subPath: workers.tar, readOnly: true}
       volumes:
-        - {name: keys, secret: {secretName: gridspace-keys}}
+        - {name: keys, secret: {secretName: gridspace-workers}}

@@ -64,6 +64,9 @@ class PackagedGridTest {
         List<String> machine = machines.add(
                 OWN_FILES, Files.createDirectory(folder.resolve(name)).toString());
         run(machine, "dpkg --force-depends -i " + deb);
+        assertThat(run(machine, "dpkg -L gridspace"))
+                .contains("\n/usr/lib/systemd/system/gridspace.service")
+                .doesNotContain("\n/lib");
         return machine;
     }
 

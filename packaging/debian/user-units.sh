@@ -1,0 +1,22 @@
+# Users' own nodes run from the package's jars, too. deb.sh copies these functions into the maintainer scripts.
+stopped=/run/gridspace-stopped-users
+
+# Stops the node of each user who runs one, and records the user.
+stop_user_nodes() {
+  for user in $(systemctl --no-legend --plain --state=running list-units 'user@*.service' | sed -n 's/^user@\([0-9]*\)\.service.*/\1/p'); do
+    if systemctl --quiet --user --machine "$user@" is-active gridspace.service 2> /dev/null; then
+      echo "$user" >> "$stopped"
+      systemctl --user --machine "$user@" stop gridspace.service || true
+    fi
+  done
+}
+
+# Starts the recorded users' nodes again.
+start_user_nodes() {
+  [ -f "$stopped" ] || return 0
+  for user in $(sort -u "$stopped"); do
+    systemctl --user --machine "$user@" daemon-reload || true
+    systemctl --no-block --user --machine "$user@" start gridspace.service || true
+  done
+  rm -f "$stopped"
+}
