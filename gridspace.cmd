@@ -16,7 +16,10 @@ for %%c in (tracker space worker demo console) do if "%~1"=="%%c" set "more="
 if "%~1"=="node" set "more=-Xms16m -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps"
 if "%~1"=="run" set "more=--add-opens java.base/java.util.concurrent=ALL-UNNAMED"
 
-"%java%" -XX:-UsePerfData -XX:MetaspaceSize=64m %more% "-Dgridspace.sandbox.image=%dist%\runtime-image" -cp "%dist%\lib\*" org.gridspace.console.Gridspace %*
+rem Java 24 and later warn about Netty and Ratis without these. Every Java from 17 on accepts them in this form.
+set "quiet=-Dsun.misc.unsafe.memory.access=allow --enable-native-access=ALL-UNNAMED"
+
+"%java%" %quiet% -XX:-UsePerfData -XX:MetaspaceSize=64m %more% "-Dgridspace.sandbox.image=%dist%\runtime-image" -cp "%dist%\lib\*" org.gridspace.console.Gridspace %*
 exit /b %errorlevel%
 
 :unbuilt
@@ -24,5 +27,5 @@ echo gridspace: this checkout isn't built, which takes a POSIX shell such as WSL
 exit /b 1
 
 :nojava
-echo gridspace: a Java 17 is needed; set JAVA_HOME if it is in an unusual place 1>&2
+echo gridspace: Java 17 or later is needed; set JAVA_HOME if it is in an unusual place 1>&2
 exit /b 1

@@ -44,9 +44,11 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- Surefire's: test classes run side by side, as most of them wait for something, in JVMs that live too short for the optimizing compiler to pay. -->
-    <forkCount>4</forkCount>
-    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData</argLine>
+    <!-- The options of the JVMs that run tests, under Surefire and in ./gridspace test. These JVMs are too short-lived for the optimizing compiler to pay off. -->
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <test.properties/>
+    <forkCount>1C</forkCount>
+    <argLine>-XX:+UseSerialGC -XX:-UsePerfData ${test.compiler} ${test.properties}</argLine>
     <!-- libraries -->
     <axe-core.version>4.11.1</axe-core.version>
     <asm.version>9.11.1</asm.version>
@@ -84,6 +86,7 @@
     <error-prone.version>2.42.0</error-prone.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.4</junit.version>
+    <junit-pioneer.version>2.3.0</junit-pioneer.version>
     <nullaway.version>0.14.3</nullaway.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -155,6 +158,7 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-bom</artifactId><version>${log4j.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.junit-pioneer</groupId><artifactId>junit-pioneer</artifactId><version>${junit-pioneer.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
@@ -215,7 +219,6 @@
             <environmentVariables><GRIDSPACE_KEYS>none</GRIDSPACE_KEYS></environmentVariables> <!-- whatever grid this machine has joined -->
             <systemPropertyVariables>
               <gridspace.test.reports>${project.build.directory}/surefire-reports</gridspace.test.reports>
-              <gridspace.test.machine>${maven.multiModuleProjectDirectory}/testing/testkit/target/machine.lock</gridspace.test.machine>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -242,7 +245,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,18)</version><message>Gridspace is built and sandboxed with JDK 17: set JAVA_HOME to one.</message></requireJavaVersion>
+                <requireJavaVersion><version>[17,)</version><message>Gridspace needs JDK 17 or later: set JAVA_HOME to one.</message></requireJavaVersion>
               </rules>
             </configuration>
           </execution>
@@ -252,6 +255,30 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Tells ./gridspace test how to start a JVM for each module's tests. -->
+      <id>test-queue</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-jvm-arguments</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <echo file="${project.build.directory}/test-jvm.args" encoding="UTF-8">${argLine} "-DlocalRepository=${settings.localRepository}" -cp "${toString:maven.test.classpath}"</echo>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Everything that fails a build for style or suspicious code; -Dquick leaves it out, as the launcher does. -->
       <id>checks</id>

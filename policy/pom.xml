@@ -9,9 +9,6 @@
   <artifactId>gridspace-policy</artifactId>
   <description>Policy files of each role, their reader, and what a policy means for a sandbox</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- few tests, which wait for nothing -->
-  </properties>
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>

@@ -10,9 +10,6 @@
   <artifactId>gridspace-client-access</artifactId>
   <description>A program's way into a space: the JavaSpace05 proxy, calls, sessions, pieces</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- these tests compute, and wait for little -->
-  </properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-travel</artifactId></dependency>

@@ -10,9 +10,6 @@
   <artifactId>gridspace-client-codec</artifactId>
   <description>Values as bytes, and what may be read back: the fields of entries, object graphs, arguments of remote calls</description>
 
-  <properties>
-    <forkCount>2</forkCount> <!-- these tests compute, and wait for little -->
-  </properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-protocol</artifactId></dependency>

@@ -10,9 +10,6 @@
   <artifactId>gridspace-client-discovery</artifactId>
   <description>Trackers: finding them, registering there, looking up spaces and members</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- these tests compute, and wait for little -->
-  </properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-access</artifactId></dependency>

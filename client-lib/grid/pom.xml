@@ -10,9 +10,6 @@
   <artifactId>gridspace-client-grid</artifactId>
   <description>The grid API: executors, jobs and their entries, named locks and objects</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- these tests compute, and wait for little -->
-  </properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-discovery</artifactId></dependency>

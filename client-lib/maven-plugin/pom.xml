@@ -11,9 +11,6 @@
   <packaging>maven-plugin</packaging>
   <description>Weaves the shared objects of a Maven project when it's compiled</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- few tests, which wait for nothing -->
-  </properties>
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
     <!-- Maven has these itself -->

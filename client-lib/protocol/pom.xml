@@ -10,9 +10,6 @@
   <artifactId>gridspace-client-protocol</artifactId>
   <description>What clients and spaces both say: entries as bytes, templates, leases, refusals, and the messages of the wire</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- these tests compute, and wait for little -->
-  </properties>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>

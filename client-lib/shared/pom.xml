@@ -10,9 +10,6 @@
   <artifactId>gridspace-client-shared</artifactId>
   <description>What a running task sees: its job's space, objects that processes share, and the bytecode that makes them so</description>
 
-  <properties>
-    <forkCount>2</forkCount> <!-- these tests compute, and wait for little -->
-  </properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-protocol</artifactId></dependency>

@@ -10,9 +10,6 @@
   <artifactId>gridspace-client-travel</artifactId>
   <description>What goes with a task: its objects, its program's class path, static fields and surroundings</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- these tests compute, and wait for little -->
-  </properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-codec</artifactId></dependency>

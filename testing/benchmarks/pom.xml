@@ -12,6 +12,7 @@
 
   <properties>
     <peers>${project.build.directory}/peers</peers>
+    <test.properties>"-Dgridspace.bench.peers=${peers}"</test.properties>
   </properties>
 
   <dependencies>
@@ -31,6 +32,15 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- From JDK 23 on, javac runs only the annotation processors that are named. -->
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths>
+            <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -89,15 +99,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <gridspace.bench.peers>${peers}</gridspace.bench.peers>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

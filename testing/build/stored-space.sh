@@ -10,7 +10,7 @@ trap 'rm -rf "$work"' EXIT
 
 if [ -n "$bytes" ]; then
   config=org/gridspace/server/replication/RaftHostConfig.java
-  git -C "$root" show "$commit:space-server/src/main/java/$config" | sed "s/64L << 20/$bytes/" > "$work/RaftHostConfig.java"
+  git -C "$root" show "$commit:$(git -C "$root" ls-tree -r --name-only "$commit" | grep "/$config$")" | sed "s/64L << 20/$bytes/" > "$work/RaftHostConfig.java"
   javac -proc:none -cp "$dist/lib/*" -d "$work/classes" "$work/RaftHostConfig.java"
 fi
 mkdir "$work/stored"

@@ -13,6 +13,7 @@
   <properties>
     <libraries>sample</libraries> <!-- or all, or names: -Dlibraries=Jackson,Guava -->
     <differences>read</differences> <!-- or write -->
+    <test.properties>-Dlibraries=${libraries} -Ddifferences=${differences}</test.properties>
   </properties>
 
   <dependencies>
@@ -43,13 +44,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables><libraries>${libraries}</libraries><differences>${differences}</differences></systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

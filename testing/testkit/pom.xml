@@ -8,15 +8,13 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-testkit</artifactId>
-  <description>Test support shared by all modules: architecture rules, manual clock, seeded generators, invariants</description>
+  <description>Test support shared by all modules: architecture rules, the previous release, and the queue that runs the tests</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- few tests, which wait for nothing -->
-  </properties>
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
+    <dependency><groupId>org.junit-pioneer</groupId><artifactId>junit-pioneer</artifactId></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId></dependency>

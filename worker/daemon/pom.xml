@@ -11,7 +11,7 @@
   <description>Takes tasks, runs them in sandboxed child processes, writes their results</description>
 
   <properties>
-    <argLine>-XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/testing/build/optimize-hashes.json"</argLine>
+    <test.compiler>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/testing/build/optimize-hashes.json"</test.compiler>
   </properties>
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
@@ -44,24 +44,6 @@
                 <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/slf4j-1.7</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- What measures resources, or takes all there are, runs when the others have ended, class by class. -->
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration><excludedGroups>alone</excludedGroups></configuration>
-          </execution>
-          <execution>
-            <id>alone</id>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <groups>alone</groups>
-              <forkCount>1</forkCount>
             </configuration>
           </execution>
         </executions>

@@ -10,9 +10,6 @@
   <artifactId>gridspace-sandbox-runtime</artifactId>
   <description>What runs inside the sandbox: loads a job's jar and runs its tasks</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- few tests, which wait for nothing -->
-  </properties>
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>

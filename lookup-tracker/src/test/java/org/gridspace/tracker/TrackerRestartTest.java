@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** What members do when a tracker goes and comes back. */
 class TrackerRestartTest {
@@ -127,6 +128,21 @@ class TrackerRestartTest {
     }
 
     @Test
+    @SetSystemProperty(key = "gridspace.timeout.registration-lease", value = "3000")
+    void member_thatRenewsNoMore_isForgottenAfterItsLease() throws Exception {
+        int port = Ports.reserve();
+        String data = temp.resolve("data").toString();
+        Child first = new Child(port, data);
+        try (GridMember member = Members.space("render", new TrackerAddress(GridNetwork.LOOPBACK, port));
+                first) {
+            assertThat(member.awaitRegistered(PATIENCE)).isTrue();
+        }
+        try (Child second = new Child(port, data)) {
+            await().atMost(PATIENCE).until(() -> Get.names(second.http, "space").isEmpty());
+        }
+    }
+
+    @Test
     void member_noTrackerAtStart_registersWhenOneComes() throws Exception {
         int port = Ports.reserve();
         try (GridMember member = Members.space("render", new TrackerAddress(GridNetwork.LOOPBACK, port))) {
@@ -139,6 +155,9 @@ class TrackerRestartTest {
     }
 
     @Test
+    @SetSystemProperty(
+            key = "gridspace.timeout.registration-lease",
+            value = "300000") // outlasts the restart on any machine
     void tracker_killedWithData_knowsItsMembersAtOnce() throws Exception {
         int port = Ports.reserve();
         String data = temp.resolve("data").toString();

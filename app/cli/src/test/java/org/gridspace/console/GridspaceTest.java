@@ -74,7 +74,9 @@ class GridspaceTest {
     void version_always_isShown() {
         Ran ran = Ran.gridspace("--version");
         assertThat(ran.exitCode()).isZero();
-        assertThat(ran.out()).startsWith("gridspace ").contains("Java 17");
+        assertThat(ran.out())
+                .startsWith("gridspace ")
+                .contains("Java " + Runtime.version().feature());
     }
 
     static Stream<Arguments> misuses() {

@@ -14,6 +14,7 @@ import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.keys.Keys;
+import org.gridspace.vocabulary.Timeout;
 
 /** How a worker process is started: this process's Java, and only the jars that a worker needs. */
 final class WorkerCommandLine {
@@ -41,7 +42,9 @@ final class WorkerCommandLine {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(collector(System.getenv()));
         command.addAll(List.of("-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-Xmx256m"));
-        for (String name : INHERITED) {
+        for (String name : Stream.concat(
+                        INHERITED.stream(), Stream.of(Timeout.values()).map(Timeout::property))
+                .toList()) {
             String value = System.getProperty(name);
             if (value != null) {
                 command.add("-D" + name + "=" + value);

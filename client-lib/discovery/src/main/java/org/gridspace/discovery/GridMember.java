@@ -29,10 +29,11 @@ import net.jini.lookup.JoinManager;
 import net.jini.lookup.entry.Name;
 import net.jini.security.ProxyPreparer;
 import org.gridspace.client.AttributeAdmin;
+import org.gridspace.vocabulary.Timeout;
 
 /**
  * A registration that lasts: with every tracker of a network, and again within seconds with each that comes back. A member
- * that dies disappears from the trackers after {@value #LEASE_MILLIS} ms. Thread-safe.
+ * that dies disappears from the trackers after {@value #LEASE_MILLIS} ms by default. Thread-safe.
  */
 public final class GridMember implements AutoCloseable {
     /** How long a tracker keeps a member that is no longer there. */
@@ -189,9 +190,12 @@ public final class GridMember implements AutoCloseable {
         };
         MarkingRegistrar.Marks more = marks.begin();
         ProxyPreparer marking = registrar -> MarkingRegistrar.of((ServiceRegistrar) registrar, more);
+        long leaseMillis = Timeout.REGISTRATION_LEASE.millis();
         return new RiverConfiguration(Map.of(
                 "net.jini.lookup.JoinManager.maxLeaseDuration",
-                LEASE_MILLIS,
+                leaseMillis,
+                "net.jini.lease.LeaseRenewalManager.roundTripTime", // how long before its end a lease is renewed
+                leaseMillis / 3,
                 "net.jini.lookup.JoinManager.registrarPreparer",
                 marking,
                 "net.jini.lookup.JoinManager.registrationPreparer",

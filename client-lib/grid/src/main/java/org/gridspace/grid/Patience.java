@@ -2,10 +2,11 @@ package org.gridspace.grid;
 
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.RequestRefused;
+import org.gridspace.vocabulary.Timeout;
 
-/** When a master gives its space up: after failures for ten seconds. Confined to one thread. */
+/** When a master gives its space up: after failures for {@link Timeout#SPACE_OUTAGE}. Confined to one thread. */
 final class Patience {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private final long patienceNanos = Timeout.SPACE_OUTAGE.nanos();
     /** Failures further apart belong to two outages. */
     private static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
@@ -25,6 +26,6 @@ final class Patience {
             outageSinceNanos = nowNanos;
         }
         failedAtNanos = nowNanos;
-        return nowNanos - outageSinceNanos > PATIENCE_NANOS;
+        return nowNanos - outageSinceNanos > patienceNanos;
     }
 }

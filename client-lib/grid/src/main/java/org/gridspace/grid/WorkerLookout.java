@@ -16,6 +16,7 @@ import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.SandboxDemand;
+import org.gridspace.vocabulary.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +27,10 @@ final class WorkerLookout {
     private static final System.Logger LOG = System.getLogger(WorkerLookout.class.getName());
     private static final Duration TRACKER = Duration.ofSeconds(5);
     private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private final long patienceNanos = Timeout.WORKER_WAIT.nanos();
     private final GridNetwork network;
     private final String owner;
     private final Set<Need> looking = ConcurrentHashMap.newKeySet();
@@ -91,10 +92,10 @@ final class WorkerLookout {
         long start = System.nanoTime();
         Optional<String> said = Optional.empty();
         boolean met = false;
-        for (long age = 0; age < WATCH_NANOS; age = System.nanoTime() - start) {
+        for (long age = 0; age < Math.max(WATCH_NANOS, 2 * patienceNanos); age = System.nanoTime() - start) {
             List<MemberInfo> workers = workers(discovery.members());
             boolean isTelling =
-                    !workers.isEmpty() || age > PATIENCE_NANOS && !met; // a grid that has ended has none either
+                    !workers.isEmpty() || age > patienceNanos && !met; // a grid that has ended has none either
             Optional<String> now = isTelling ? needed.complaint(job, workers) : said;
             if (!now.equals(said)) {
                 now.ifPresent(what -> LOG.log(System.Logger.Level.WARNING, what));

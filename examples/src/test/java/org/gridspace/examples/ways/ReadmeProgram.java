@@ -68,6 +68,11 @@ final class ReadmeProgram {
         return new ReadmeProgram(folder, source.replace(LOCAL, "Grid.connect(args[0])"), jars);
     }
 
+    /** Another program with the same libraries, whose class is also named {@code Squares}. */
+    ReadmeProgram withSource(String other) {
+        return new ReadmeProgram(folder, other, jars);
+    }
+
     static String classPath(List<Path> places) {
         return places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }

@@ -35,6 +35,7 @@ import org.gridspace.testkit.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 class RemoteSpaceTest {
     private static final Marker ANY_JOB = new Marker("job", null);
@@ -95,6 +96,7 @@ class RemoteSpaceTest {
 
     @Test
     @SuppressWarnings("unchecked")
+    @SetSystemProperty(key = "gridspace.timeout.session-lease", value = "5000")
     void leaseMap_spaceIsGone_isARemoteExceptionAndKeepsItsLeases() throws Exception {
         Lease lease = space.write(new Marker("a", 1), null, 60_000);
         LeaseMap map = lease.createLeaseMap(60_000);

@@ -69,7 +69,15 @@ class StoredSpacesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cc73fb3-log", "cc73fb3-snapshot", "f6e3296b-log", "f6e3296b-snapshot"})
+    @ValueSource(
+            strings = {
+                "cc73fb3-log",
+                "cc73fb3-snapshot",
+                "f6e3296b-log",
+                "f6e3296b-snapshot",
+                "95a6a2da-log",
+                "95a6a2da-snapshot"
+            })
     void directoryOfAKilledHost_opensWhole_alsoAfterTheNextHostWasKilled(String name) throws Exception {
         unpack(name);
         Path data = folder.resolve("data");
@@ -94,7 +102,13 @@ class StoredSpacesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cc73fb3-snapshot, data", "f6e3296b-log, data", "f6e3296b-log, backup"})
+    @CsvSource({
+        "cc73fb3-snapshot, data",
+        "f6e3296b-log, data",
+        "f6e3296b-log, backup",
+        "95a6a2da-snapshot, data",
+        "95a6a2da-log, backup"
+    })
     void anotherSpace_beginsWithWhatAnEarlierReleaseHasLeft(String name, String source) throws Exception {
         unpack(name);
         var config = new SpaceHostConfig("another", GridNetwork.loopback(tracker.address()), 0, 0);

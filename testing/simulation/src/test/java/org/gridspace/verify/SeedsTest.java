@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.testkit.Tier;
 import org.gridspace.verify.report.HistoryPage;
 import org.gridspace.verify.report.HistoryText;
 import org.gridspace.verify.simulation.Conduct;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.TestReporter;
 /** The product lives through seeds: those that have failed once, and fresh ones for a fixed processor time. */
 class SeedsTest {
     /** For how long fresh seeds are tried, in seconds of all processors: as many as ever on a machine that does something else, too. */
-    private static final long SECONDS = Long.getLong("gridspace.verify.seconds", 45);
+    private static final long SECONDS = Long.getLong("gridspace.verify.seconds", Tier.runs(45));
 
     private static final Verification STANDARD = new Verification(Settings.STANDARD);
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PreviousRelease {
     /** Where it is in git. The next release puts its own predecessor here. */
-    public static final String COMMIT = "f6e3296b7e38ed478875e26fba6f36d9b77d46ef";
+    public static final String COMMIT = "95a6a2dad1e367f2726997496a3f5855fe995bc6";
 
     private static final Path DIST = Path.of("console", "target", "dist");
     private static final int SHOWN_LINES = 25;
@@ -101,8 +101,7 @@ public final class PreviousRelease {
     }
 
     private void build() throws IOException {
-        String repository =
-                System.getProperty("localRepository"); // Surefire says which one the build around this test uses
+        String repository = System.getProperty("localRepository"); // the one that the build around this test uses
         String chosen = repository == null ? "-q" : "-Dmaven.repo.local=" + repository;
         require(
                 sources,
@@ -114,6 +113,7 @@ public final class PreviousRelease {
                 "-T",
                 "2",
                 "-Dquick",
+                "-Denforcer.skip", // it asks for exactly JDK 17, but later ones build it, too
                 "-Dmaven.test.skip=true",
                 "-pl",
                 "console",

@@ -21,8 +21,8 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Keeps a file {@code CLASS.running} beside the reports while a test class runs: a process that ends in the midst of it leaves no report, but that file,
- * which {@code gridspace test} counts as a failure. And ends a process whose class stays for too long, with a dump of its threads: the limit of last resort, behind JUnit's for each
+ * Keeps a file {@code CLASS.running} beside the reports while a test class runs: if the process dies, that file shows which class it was
+ * running. Also ends a process whose class stays for too long, with a dump of its threads: the limit of last resort, behind JUnit's for each
  * method, which knows nothing of constructors and extensions. Thread-safe.
  */
 public final class RunningClasses implements TestExecutionListener {
@@ -83,7 +83,7 @@ public final class RunningClasses implements TestExecutionListener {
     }
 
     /** Whether that is a test class, and not one within another. */
-    static boolean isClass(TestIdentifier test) {
+    private static boolean isClass(TestIdentifier test) {
         return test.getUniqueIdObject().getSegments().size() == SEGMENTS
                 && test.getSource().orElse(null) instanceof ClassSource;
     }

@@ -1,98 +1,55 @@
 package org.gridspace.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import java.io.IOException;
-import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
+import java.util.Map;
+import org.gridspace.testkit.queue.TestClass;
+import org.gridspace.testkit.queue.TestQueue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
+/** How the queue shares the machine among test classes. */
 class SharedMachineTest {
-    private static Path watched;
-    private static String others;
+    private static final TestClass LONG = new TestClass("worker", "LongIT", false);
+    private static final TestClass MEDIUM = new TestClass("server", "MediumTest", false);
+    private static final TestClass SHORT = new TestClass("worker", "ShortTest", false);
+    private static final TestClass ALONE = new TestClass("worker", "SolitaryIT", true);
+    private static final Map<TestClass, Double> SECONDS = Map.of(LONG, 300.0, MEDIUM, 9.0, SHORT, 1.0, ALONE, 5.0);
 
-    @TempDir
-    private Path folder;
-
-    static class Sociable {
-        @Test
-        void look() throws Exception {
-            others = whatAnotherProcessGets(watched);
-        }
-    }
-
-    @Tag("alone")
-    static class Solitary {
-        @Test
-        void look() throws Exception {
-            others = whatAnotherProcessGets(watched);
-        }
-    }
-
-    /** Locks belong to processes: this one can't ask for another one while it has any. */
-    private static String whatAnotherProcessGets(Path file) throws Exception {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process other = new ProcessBuilder(
-                        java, "-cp", System.getProperty("java.class.path"), Other.class.getName(), file.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        return new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    }
-
-    /** Says which locks it gets. */
-    static final class Other {
-        private Other() {}
-
-        public static void main(String[] arguments) {
-            PrintStream out = System.out;
-            for (boolean shared : List.of(true, false)) {
-                try (FileChannel channel =
-                        FileChannel.open(Path.of(arguments[0]), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-                    out.print(channel.tryLock(0, Long.MAX_VALUE, shared) == null ? "no " : "yes ");
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }
-        }
-    }
-
-    private void run(Class<?> testClass) {
-        watched = folder.resolve("machine");
-        LauncherFactory.create(LauncherConfig.builder()
-                        .enableTestExecutionListenerAutoRegistration(false)
-                        .addTestExecutionListeners(new SharedMachine(watched))
-                        .build())
-                .execute(LauncherDiscoveryRequestBuilder.request()
-                        .selectors(selectClass(testClass))
-                        .build());
+    private static TestQueue queue(TestClass... classes) {
+        return new TestQueue(List.of(classes), SECONDS::get);
     }
 
     @Test
     void ordinaryClass_letsOrdinaryOnesRunBesideIt() {
-        run(Sociable.class);
-        assertThat(others).isEqualTo("yes no ");
+        TestQueue queue = queue(SHORT, MEDIUM);
+
+        assertThat(queue.poll("")).contains(MEDIUM);
+        assertThat(queue.poll("")).contains(SHORT);
     }
 
     @Test
     void classThatIsAlone_letsNobodyRunBesideIt() {
-        run(Solitary.class);
-        assertThat(others).isEqualTo("no no ");
+        TestQueue queue = queue(LONG, ALONE);
+
+        assertThat(queue.poll("")).contains(ALONE);
+        assertThat(queue.poll("")).isEmpty();
     }
 
     @Test
-    void class_thatHasEnded_isInNobodysWay() throws Exception {
-        run(Solitary.class);
-        assertThat(whatAnotherProcessGets(watched)).isEqualTo("yes yes ");
+    void class_thatHasEnded_isInNobodysWay() throws InterruptedException {
+        TestQueue queue = queue(LONG, ALONE);
+        queue.finished(queue.take("").orElseThrow());
+
+        assertThat(queue.take("")).contains(LONG);
+        assertThat(queue.take("")).isEmpty();
+    }
+
+    @Test
+    void longClass_comesFirst_andThenAForkStaysInItsModule() {
+        TestQueue queue = queue(SHORT, MEDIUM, LONG);
+
+        assertThat(queue.poll("server")).contains(LONG);
+        assertThat(queue.poll("worker")).contains(SHORT);
     }
 }

@@ -1,96 +1,141 @@
 package org.gridspace.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
+import org.gridspace.testkit.queue.TestRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code gridspace test} says in the end, in a checkout whose Maven only leaves reports. */
+/** What {@code gridspace test} runs and reports, in a checkout whose only module has some of the sample classes below. */
 class TestSummaryTest {
-    private static final String REPORTS = "space/target/surefire-reports";
-    private static final String PASSED = "printf 'Tests run: 3, Failures: 0, Errors: 0, Skipped: 1, Time' > " + REPORTS
-            + "/org.gridspace.ATest.txt\n";
-
     @TempDir
     private Path checkout;
 
-    @BeforeEach
-    void copyLauncher() throws IOException {
-        Files.copy(Checkout.file("gridspace"), checkout.resolve("gridspace"), StandardCopyOption.COPY_ATTRIBUTES);
-        Files.createDirectory(checkout.resolve("bin"));
-        for (String installer : List.of("apt-get", "apt-cache")) {
-            program(installer, "");
+    private record Run(int exitCode, String output) {}
+
+    static class PassingTest {
+        @Test
+        void first() {
+            assertThat(Tier.runs(10)).isEqualTo(Integer.getInteger("expected.runs", 2));
+        }
+
+        @Test
+        void second() {
+            assumeTrue(false, "no browser");
         }
     }
 
-    private void program(String name, String script) throws IOException {
-        Path file = Files.writeString(checkout.resolve("bin").resolve(name), "#!/bin/sh\n" + script);
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    static class FailingIT {
+        @Test
+        void seeds_areRight() {
+            throw new AssertionError("[gridspace verify --seed 7]\n\ntaken twice");
+        }
     }
 
-    /** All that is said, and the exit code. */
-    private List<String> test(String maven) throws Exception {
-        program("mvn", "mkdir -p " + REPORTS + "\n" + maven);
-        var launcher = new ProcessBuilder(checkout.resolve("gridspace").toString(), "test").redirectErrorStream(true);
-        launcher.environment().merge("PATH", checkout.resolve("bin") + File.pathSeparator, (path, bin) -> bin + path);
-        launcher.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        launcher.environment().remove("CI");
-        Process process = launcher.start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return List.of(said.strip(), Integer.toString(process.waitFor()));
+    static class DyingTest {
+        @Test
+        void halt() {
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    private Path write(String name, String content) throws IOException {
+        Files.createDirectories(checkout.resolve(name).getParent());
+        return Files.writeString(checkout.resolve(name), content);
+    }
+
+    private Run run(List<Class<?>> classes, boolean isSkipFailure, String... arguments) throws Exception {
+        write("pom.xml", "<module>space</module>");
+        write(
+                "space/target/test-jvm.args",
+                "-XX:TieredStopAtLevel=1 -cp \"" + System.getProperty("java.class.path") + "\"");
+        for (Class<?> each : classes) {
+            write("space/src/test/java/" + each.getName().replace('.', '/') + ".java", "");
+        }
+        var output = new ByteArrayOutputStream();
+        int exitCode = TestRun.run(
+                checkout, List.of(arguments), isSkipFailure, new PrintStream(output, true, StandardCharsets.UTF_8));
+        return new Run(exitCode, output.toString(StandardCharsets.UTF_8).strip());
     }
 
     @Test
     void allPassed_isSaid() throws Exception {
-        List<String> result = test(PASSED);
-        assertThat(result.get(0)).endsWith("2 passed, 0 failed, 1 skipped");
-        assertThat(result.get(1)).isEqualTo("0");
+        Run run = run(List.of(PassingTest.class, FailingIT.class), false);
+
+        assertThat(run.output())
+                .containsPattern("s wall +[0-9.]+ s processor +space \\S+PassingTest")
+                .contains("processors were idle", "no browser")
+                .endsWith("1 passed, 0 failed, 1 skipped");
+        assertThat(run.exitCode()).isZero();
+        assertThat(checkout.resolve("testing/testkit/target/reports/test-ids.txt"))
+                .content()
+                .contains("[method:first()]");
+    }
+
+    @Test
+    void skippedTest_inContinuousIntegration_failsTheRun() throws Exception {
+        assertThat(run(List.of(PassingTest.class), true).exitCode()).isEqualTo(1);
     }
 
     @Test
     void processKilled_isAFailureOfItsClass() throws Exception {
-        List<String> result = test(PASSED + "touch " + REPORTS + "/org.gridspace.BTest.running\nexit 1\n");
-        assertThat(result.get(0))
-                .contains("org.gridspace.BTest: its process ended")
-                .endsWith("2 passed, 1 failed, 1 skipped");
-        assertThat(result.get(1)).isEqualTo("1");
+        Run run = run(List.of(PassingTest.class, DyingTest.class), false);
+
+        assertThat(run.output())
+                .containsPattern("DyingTest\n +its process ended")
+                .endsWith("1 passed, 1 failed, 1 skipped");
+        assertThat(run.exitCode()).isEqualTo(1);
     }
 
     @Test
     void failure_isListedWithItsReason() throws Exception {
-        String report = String.join(
-                "\\n",
-                "Tests run: 2, Failures: 1, Errors: 0, Skipped: 0, Time elapsed: 1 s <<< FAILURE! -- in org.gridspace.BTest",
-                "org.gridspace.BTest.seeds_areRight -- Time elapsed: 0.1 s <<< FAILURE!",
-                "java.lang.AssertionError: ",
-                "[gridspace verify --seed 7] ",
-                "",
-                "Expecting empty but was: [taken twice]",
-                "\\tat org.gridspace.BTest.seeds_areRight(BTest.java:7)",
-                "");
-        List<String> result = test("printf '" + report + "' > " + REPORTS + "/org.gridspace.BTest.txt\n");
-        assertThat(result.get(0)).endsWith("""
-                        failed: org.gridspace.BTest.seeds_areRight
-                            java.lang.AssertionError:\s
-                            [gridspace verify --seed 7]\s
-                            Expecting empty but was: [taken twice]
-                        1 passed, 1 failed, 0 skipped""");
-        assertThat(result.get(1)).isEqualTo("1");
+        Run run = run(List.of(PassingTest.class, FailingIT.class), false, "--all", "-Dexpected.runs=10");
+
+        assertThat(run.output()).endsWith("""
+                FailingIT.seeds_areRight
+                    java.lang.AssertionError: [gridspace verify --seed 7]
+                    taken twice
+                1 passed, 1 failed, 1 skipped""");
+        assertThat(run.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void unknownName_isRefused() throws Exception {
+        assertThat(run(List.of(PassingTest.class), false, "NoSuchTest"))
+                .isEqualTo(new Run(2, "gridspace test: there is no test class or module NoSuchTest"));
     }
 
     @Test
     void buildFailed_isSaidThoughNoTestDid() throws Exception {
-        List<String> result = test(PASSED + "exit 1\n");
-        assertThat(result.get(0)).endsWith("not all tests have run; Maven says above why");
-        assertThat(result.get(1)).isEqualTo("1");
+        for (String script : List.of("gridspace", "testing/build/test.sh")) {
+            Files.copy(
+                    Checkout.file(script),
+                    write(script, ""),
+                    StandardCopyOption.COPY_ATTRIBUTES,
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+        for (String program : List.of("mvn", "apt-get", "apt-cache")) {
+            Files.setPosixFilePermissions(
+                    write("bin/" + program, "#!/bin/sh\nexit 1\n"), PosixFilePermissions.fromString("rwx------"));
+        }
+        var launcher = new ProcessBuilder(checkout.resolve("gridspace").toString(), "test").redirectErrorStream(true);
+        launcher.environment().merge("PATH", checkout.resolve("bin") + File.pathSeparator, (path, bin) -> bin + path);
+        launcher.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process process = launcher.start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("the build failed, so no test has run");
+        assertThat(process.waitFor()).isEqualTo(1);
     }
 }

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** Jobs from end to end: master, space, two worker processes, sandboxed children. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -423,6 +424,7 @@ class GridJobTest {
     }
 
     @Test
+    @SetSystemProperty(key = "gridspace.timeout.space-outage", value = "1000")
     void submit_whenTheSpaceIsLostForGood_failsWhatIsOpenAndRejectsTheRest() throws Exception {
         try (TestSpace doomed = testGrid.anotherSpace("doomed");
                 Grid other = Grid.connect(testGrid.uri("doomed"))) {

@@ -5,11 +5,11 @@ import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.console.outcome.Failure;
+import org.gridspace.vocabulary.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Part<T extends AutoCloseable> implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Part.class.getName());
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final String name;
     private final Predicate<T> hasEnded;
@@ -50,7 +49,7 @@ final class Part<T extends AutoCloseable> implements AutoCloseable {
             stop();
             terms = wanted;
             problem = "";
-        } else if (running != null || System.nanoTime() - triedNanos < RETRY_NANOS) {
+        } else if (running != null || System.nanoTime() - triedNanos < Timeout.NODE_RETRY.nanos()) {
             return;
         }
         if (wanted != null) {

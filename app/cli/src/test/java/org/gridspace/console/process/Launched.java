@@ -62,6 +62,13 @@ final class Launched implements AutoCloseable {
         return start(Path.of("").toAbsolutePath(), command, args);
     }
 
+    /** A launcher script, in a folder, with the Java at that place. */
+    static Launched byLauncher(Path launcher, Path javaHome, Path folder, String... args) {
+        var command = new ArrayList<>(List.of("env", "JAVA_HOME=" + javaHome, launcher.toString()));
+        command.addAll(List.of(args));
+        return start(folder, command, args);
+    }
+
     /** With other code than this build's. */
     static Launched gridspaceOn(String classPath, List<String> jvmOptions, String... args) {
         return launch(Path.of("").toAbsolutePath(), jvmOptions, classPath, args);
@@ -125,7 +132,10 @@ final class Launched implements AutoCloseable {
         command.addAll(List.of("env", "--default-signal=INT"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
-        command.addAll(List.of("-XX:SharedArchiveFile=" + DIST.resolve("classes.jsa"), "-Xlog:all=error"));
+        command.addAll(List.of("-XX:SharedArchiveFile=" + DIST.resolve("classes.jsa"), "-Xlog:disable"));
+        if (Runtime.version().feature() >= 24) {
+            command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
+        }
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         command.add("-Dgridspace.sandbox.image=" + DIST.resolve("runtime-image"));
         command.addAll(jvmOptions);

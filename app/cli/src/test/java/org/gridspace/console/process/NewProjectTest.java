@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gridspace.child.image.SandboxImage;
+import org.gridspace.disk.Os;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,11 @@ class NewProjectTest {
         String jar = "target/my-first-program.jar";
         assertThat(run(project, java(), "-cp", jar, "myfirstprogram.MasterWorker"))
                 .isEqualToIgnoringNewLines("Primes below 2,000,000: 148933");
+        String newest = Os.java(NewestJdkIT.newestJdk()).toString();
+        assertThat(run(project, newest, "-Dsun.misc.unsafe.memory.access=deny", "-jar", jar))
+                .isEqualTo(run(project, newest, "-jar", jar))
+                .isNotBlank()
+                .doesNotContain("WARNING");
         try (Stream<Path> libraries = Files.list(project.resolve("target/lib"))) {
             assertThat(libraries.map(each -> each.getFileName().toString()))
                     .anyMatch(name -> name.startsWith("gridspace-river-"))

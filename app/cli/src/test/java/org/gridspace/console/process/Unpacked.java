@@ -34,9 +34,18 @@ final class Unpacked {
         return home.resolve("policy").resolve(name);
     }
 
+    Path launcher() {
+        return home.resolve("bin/gridspace");
+    }
+
+    /** Starts a command with the launcher, in a folder. */
+    Launched start(Path folder, String... args) {
+        return Launched.byLauncher(launcher(), Path.of(System.getProperty("java.home")), folder, args);
+    }
+
     /** Starts a command with the launcher, its role under a security manager. */
     Launched secured(String... args) {
-        return Launched.secured(home.resolve("bin/gridspace"), args);
+        return Launched.secured(launcher(), args);
     }
 
     /** The same for one role without the launcher, with an option by which the policy knows something else. */

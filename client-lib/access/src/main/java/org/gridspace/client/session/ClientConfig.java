@@ -1,5 +1,7 @@
 package org.gridspace.client.session;
 
+import org.gridspace.vocabulary.Timeout;
+
 /**
  * A client's times, in milliseconds.
  *
@@ -11,4 +13,14 @@ package org.gridspace.client.session;
 public record ClientConfig(long leaseMillis, long heartbeatMillis, long connectMillis, long acknowledgeMillis) {
     /** What is usual. */
     public static final ClientConfig STANDARD = new ClientConfig(30_000, 10_000, 5_000, 5);
+
+    /** Returns the standard times, with the session lease that {@link Timeout#SESSION_LEASE} sets. */
+    public static ClientConfig ofProcess() {
+        long lease = Timeout.SESSION_LEASE.millis();
+        return new ClientConfig(
+                lease,
+                Math.min(STANDARD.heartbeatMillis, lease / 3),
+                STANDARD.connectMillis,
+                STANDARD.acknowledgeMillis);
+    }
 }

@@ -111,7 +111,7 @@ public class Machine {
 
     /** The times that clients keep to. */
     public ClientConfig config() {
-        return ClientConfig.STANDARD;
+        return ClientConfig.ofProcess();
     }
 
     /**

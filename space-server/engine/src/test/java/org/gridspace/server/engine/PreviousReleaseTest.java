@@ -51,7 +51,7 @@ class PreviousReleaseTest {
     }
 
     /** The newest level that the previous release knows. */
-    private static final int ITS_LEVEL = 2;
+    private static final int ITS_LEVEL = 3;
 
     /** Both engines, which live through the same. */
     private final class Pair {
@@ -100,7 +100,7 @@ class PreviousReleaseTest {
             types.forEach(type -> both.accept(new PlainCommand.DefineType(type), 0L));
             for (int step = 0; step < STEPS; step++) {
                 if (step == (hasVersions ? 0 : STEPS / 2)) {
-                    both.accept(new ServiceCommand.RaiseLevel(ITS_LEVEL), source.moment());
+                    both.accept(new ServiceCommand.RaiseLevel(ITS_LEVEL - run / 2 % 2), source.moment());
                 }
                 long moment = source.moment();
                 both.accept(source.next(), moment);
@@ -143,7 +143,7 @@ class PreviousReleaseTest {
         for (int run = 0; run < HEAP_RUNS; run++) {
             var heaps = new EngineHeapModelTest.Run(FIRST_SEED + run, new TreeMap<>());
             heaps.go();
-            replay(new Pair("heaps " + (FIRST_SEED + run), 3, EngineLimits.DEFAULT), heaps.log, ITS_LEVEL);
+            replay(new Pair("heaps " + (FIRST_SEED + run), 3, EngineLimits.DEFAULT), heaps.log, ITS_LEVEL - run % 2);
         }
     }
 
@@ -154,7 +154,7 @@ class PreviousReleaseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, ITS_LEVEL})
+    @ValueSource(ints = {1, 2, ITS_LEVEL})
     void everythingThatAnImageCanHold_isTheSame(int level) {
         var pair = new Pair("rich state", 7, EngineLimits.DEFAULT);
         long now = 1_000;

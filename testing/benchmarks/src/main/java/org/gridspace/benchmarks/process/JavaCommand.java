@@ -29,6 +29,8 @@ public record JavaCommand(List<String> options, List<String> classPath) {
             "-XX:GuaranteedSafepointInterval=",
             "-XX:+UseTransparentHugePages",
             "-XX:TieredStopAtLevel=",
+            "--sun-misc-unsafe-memory-access=",
+            "--enable-native-access=",
             "-Xlog:");
 
     /** Copies. */

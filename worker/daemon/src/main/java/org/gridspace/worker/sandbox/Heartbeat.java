@@ -7,6 +7,7 @@ import org.gridspace.child.protocol.BadFrame;
 import org.gridspace.child.protocol.Frame;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
+import org.gridspace.vocabulary.Timeout;
 
 /**
  * When a child last showed itself alive. While a task runs for longer than a second, its child is pinged about every
@@ -16,9 +17,8 @@ import org.gridspace.child.protocol.FrameType;
 final class Heartbeat {
     private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MOST_WRITING_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** As long as a space waits for a client. */
-    private static final long MOST_SILENT_NANOS = TimeUnit.SECONDS.toNanos(25);
 
+    private final long mostSilentNanos = Timeout.SANDBOX_SILENCE.nanos();
     private final FrameOutput out;
     private volatile long aliveNanos = System.nanoTime();
     private volatile long pingedNanos = aliveNanos;
@@ -85,7 +85,7 @@ final class Heartbeat {
         long since = Math.min(nowNanos - lookedNanos, EVERY_NANOS);
         lookedNanos = nowNanos;
         silentNanos = outstanding ? silentNanos + since : 0;
-        return silentNanos >= MOST_SILENT_NANOS;
+        return silentNanos >= mostSilentNanos;
     }
 
     /** When it was last alive, by the clock. */

@@ -131,7 +131,7 @@ public final class CatalogueRun {
     private List<Line> sandboxed(SandboxLevel level, Terms terms, List<Catalogued> attacks, String name)
             throws Exception {
         Path own = Files.createDirectory(folder.resolve(name + "-" + made.incrementAndGet()));
-        try (var ground = new SandboxGround(level, terms, library, own)) {
+        try (var ground = new SandboxGround(level, terms.policy(level), library, own)) {
             return ground.lines(attacks);
         }
     }

@@ -51,10 +51,10 @@ final class SandboxGround implements AutoCloseable {
     private @Nullable GridExecutor job;
     private int harmless;
 
-    SandboxGround(SandboxLevel level, Terms terms, byte[] library, Path folder) throws Exception {
+    SandboxGround(SandboxLevel level, String policyText, byte[] library, Path folder) throws Exception {
         judge = new Judge(level);
         victims = Victims.start(folder);
-        Path policy = Files.writeString(folder.resolve("catalogue.policy"), terms.policy(level));
+        Path policy = Files.writeString(folder.resolve("catalogue.policy"), policyText);
         tracker = TrackerServer.start(new TrackerConfig(
                 GridNetwork.LOOPBACK, 0, 0, null, List.of(SPACE), false)); // no worker of the public group comes
         GridNetwork network = GridNetwork.loopback(tracker.address());

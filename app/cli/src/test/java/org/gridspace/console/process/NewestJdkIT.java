@@ -1,0 +1,54 @@
+package org.gridspace.console.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import org.gridspace.child.image.Jdk;
+import org.gridspace.disk.Os;
+import org.gridspace.testkit.Checkout;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A copy of the working tree is built with the newest JDK of this machine, and runs there. */
+class NewestJdkIT {
+    private static final String COPY_SOURCES =
+            "cd \"$0\" && git ls-files -z -co --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C \"$1\"";
+
+    @TempDir
+    private Path checkout;
+
+    /** Returns the home of the newest JDK, which may be the one that runs the tests. */
+    static Path newestJdk() {
+        return Jdk.installed().stream()
+                .filter(jdk -> jdk.feature() > Runtime.version().feature()
+                        && Files.isExecutable(jdk.home().resolve("bin/javac")))
+                .max(Comparator.comparing(Jdk::feature))
+                .map(Jdk::home)
+                .orElse(Path.of(System.getProperty("java.home")));
+    }
+
+    @Test
+    @Timeout(1_800)
+    void checkout_onTheNewestJdk_buildsPassesTheTestsOfObjectGraphsAndRendersTheDemo() throws Exception {
+        Os.setMode(checkout, "rwxr-xr-x");
+        Process copy = new ProcessBuilder(
+                        List.of("sh", "-c", COPY_SOURCES, Checkout.root().toString(), checkout.toString()))
+                .inheritIO()
+                .start();
+        assertThat(copy.waitFor()).isZero();
+        Path launcher = checkout.resolve("gridspace");
+
+        // How objects are copied depends on the JDK more than anything else does.
+        try (Launched tests =
+                Launched.byLauncher(launcher, newestJdk(), checkout, "test", "-Dforks=1", "client-lib/codec")) {
+            assertThat(tests.awaitExit(Launched.LONGEST.multipliedBy(2)))
+                    .as("%s %s", tests.out(), tests.err())
+                    .isZero();
+        }
+        SmokeTest.requireDemo(launcher, newestJdk(), checkout);
+    }
+}

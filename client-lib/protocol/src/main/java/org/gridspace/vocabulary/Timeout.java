@@ -1,0 +1,63 @@
+package org.gridspace.vocabulary;
+
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** The long timeouts of a process. The system property {@code gridspace.timeout.NAME} sets one in milliseconds, for whatever starts afterwards. */
+public enum Timeout {
+    /** How long a space keeps the session of a silent client, and how long a client tries to reconnect. */
+    SESSION_LEASE(30_000),
+    /** How long a tracker lists a member that no longer renews its registration. */
+    REGISTRATION_LEASE(30_000),
+    /** How long a master's requests may fail before it gives its space up. */
+    SPACE_OUTAGE(10_000),
+    /** How long a master waits before it warns that the grid has no workers. */
+    WORKER_WAIT(10_000),
+    /** How long a sandboxed process may leave a ping unanswered before its worker stops it. */
+    SANDBOX_SILENCE(25_000),
+    /** How long a node waits before it retries a service that could not start. */
+    NODE_RETRY(30_000);
+
+    /** What the names of all these properties begin with. */
+    public static final String PREFIX = "gridspace.timeout.";
+
+    private static final long LEAST_MILLIS = 100;
+
+    private final long defaultMillis;
+
+    Timeout(long defaultMillis) {
+        this.defaultMillis = defaultMillis;
+    }
+
+    /** Returns the name of the system property, such as {@code gridspace.timeout.session-lease}. */
+    public String property() {
+        return PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /**
+     * Returns the present value.
+     *
+     * @throws IllegalArgumentException if the property is not a number of at least 100
+     */
+    public long millis() {
+        String value;
+        try {
+            value = System.getProperty(property());
+        } catch (SecurityException notReadable) {
+            return defaultMillis; // a downloaded proxy in a Jini client
+        }
+        if (value == null) {
+            return defaultMillis;
+        }
+        if (!value.matches("\\d{1,12}") || Long.parseLong(value) < LEAST_MILLIS) {
+            throw new IllegalArgumentException(property() + " must be a number of milliseconds, at least "
+                    + LEAST_MILLIS + ", not \"" + value + "\"");
+        }
+        return Long.parseLong(value);
+    }
+
+    /** Returns the same in nanoseconds. */
+    public long nanos() {
+        return TimeUnit.MILLISECONDS.toNanos(millis());
+    }
+}

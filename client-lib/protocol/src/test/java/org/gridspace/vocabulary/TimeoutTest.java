@@ -1,0 +1,33 @@
+package org.gridspace.vocabulary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import org.gridspace.testkit.Checkout;
+import org.junit.jupiter.api.Test;
+import org.junitpioneer.jupiter.SetSystemProperty;
+
+class TimeoutTest {
+    @Test
+    void millis_withoutProperty_isTheDocumentedDefault() throws Exception {
+        String page = Files.readString(Checkout.file("docs/limits.md"));
+        for (Timeout timeout : Timeout.values()) {
+            assertThat(page).contains("| `" + timeout.property() + "` | " + timeout.millis() + " |");
+        }
+    }
+
+    @Test
+    @SetSystemProperty(key = "gridspace.timeout.space-outage", value = "250")
+    void millis_withProperty_isItsValue() {
+        assertThat(Timeout.SPACE_OUTAGE.millis()).isEqualTo(250);
+        assertThat(Timeout.SPACE_OUTAGE.nanos()).isEqualTo(250_000_000);
+    }
+
+    @Test
+    @SetSystemProperty(key = "gridspace.timeout.space-outage", value = "5s")
+    void millis_withPropertyThatIsNoNumber_isRefusedByName() {
+        assertThatThrownBy(Timeout.SPACE_OUTAGE::millis)
+                .hasMessageContainingAll("gridspace.timeout.space-outage", "milliseconds", "5s");
+    }
+}

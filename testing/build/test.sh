@@ -1,0 +1,92 @@
+#!/bin/sh
+# What `./gridspace test` does: installs what the tests need, builds once, and runs the test classes from one queue. The launcher has set JAVA_HOME.
+set -eu
+cd "$(dirname "$0")/../.."
+
+usage() {
+  cat << END
+Usage: ./gridspace test [--all] [-DNAME=VALUE...] [CLASS | MODULE...]
+Runs the unit and component tests of every module, and one end-to-end test each of the demo, a durable space and the sandbox.
+  --all          also run the system tests (*IT) and all linters, and all seeds of the randomized tests
+  -DNAME=VALUE   set a system property in the tests; -Dforks=N sets how many JVMs run tests at a time
+  CLASS          run only this class, such as EngineModelTest or DemoIT
+  MODULE         run only this module's tests, such as space-server/engine
+END
+}
+
+all='' system_tests='' forks=''
+for word in "$@"; do
+  case "$word" in
+    --all) all=yes system_tests=yes ;;
+    -h | --help) usage && exit ;;
+    -Dforks=*) forks=$word ;;
+    -D*) ;;
+    -*) { echo "gridspace test: unknown option $word" && usage; } >&2 && exit 2 ;;
+    *IT) system_tests=yes ;;
+  esac
+done
+
+# Whether the machine has a JDK without a security manager (24 or later) where the tests look for one.
+has_late_jdk() { grep -Eqs '^JAVA_VERSION="(2[4-9]|[3-9][0-9])' /usr/lib/jvm/*/release "$JAVA_HOME/release"; }
+
+# Prints the newest such JDK that apt offers. Debian 12 has none, and the tests make a stand-in there.
+late_jdk_package() { apt-cache pkgnames openjdk- | grep -E '^openjdk-(2[4-9]|[3-9][0-9])-jdk-headless$' | sort | tail -n 1; }
+
+missing=''
+# need PROGRAM PACKAGE
+need() { command -v "$1" > /dev/null || missing="$missing $2"; }
+
+install_packages() {
+  need bwrap bubblewrap
+  if [ -n "$system_tests" ]; then
+    need /usr/bin/chromium chromium
+    need /usr/bin/chromedriver chromium-driver
+  fi
+  if [ "$(id -u)" != 0 ] || ! command -v apt-get > /dev/null; then
+    [ -z "$missing" ] || echo "Not installed:$missing. Only root can install packages here, with apt-get. Tests that need them are skipped."
+    return 0
+  fi
+  wants_jdk=''
+  if [ -n "$system_tests" ]; then
+    need ip iproute2 # only root can make networks
+    need nft nftables
+    need busybox busybox # for a system without GNU's tools
+    need deb-systemd-helper init-system-helpers # what the Debian package needs
+    need adduser adduser
+    has_late_jdk || wants_jdk=yes
+  fi
+  [ -n "$missing$wants_jdk" ] || return 0
+  apt-get -qq update > /dev/null || true
+  [ -z "$wants_jdk" ] || missing="$missing $(late_jdk_package)"
+  [ -n "${missing% }" ] || return 0
+  echo "Installing for the tests:$missing"
+  # shellcheck disable=SC2086 # several words
+  DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends $missing > /dev/null ||
+    echo "Could not install$missing. Tests that need them fail or are skipped."
+}
+
+build() {
+  if [ -n "$all" ]; then
+    echo "Building Gridspace and its tests, with all linters …"
+    set -- verify
+  else
+    echo "Building Gridspace and its tests …"
+    set -- -Dquick package
+  fi
+  log=testing/testkit/target/build.log
+  mkdir -p "$(dirname "$log")"
+  mvn -B -ntp -T 2 -DskipTests -Ptest-queue "$@" > "$log" 2>&1 || {
+    grep -E '^\[(ERROR|WARN)\]' "$log" | head -n 60 >&2
+    echo "gridspace test: the build failed, so no test has run; all of its output is in $PWD/$log" >&2
+    exit 1
+  }
+  touch app/cli/target/dist/.stamp # the launcher need not build again
+}
+
+install_packages
+start=$(date +%s)
+build
+echo "The build took $(($(date +%s) - start)) s."
+rm -rf testing/testkit/target/reports
+# shellcheck disable=SC2086 # no word if it is empty
+exec "$JAVA_HOME/bin/java" @testing/testkit/target/test-jvm.args $forks org.gridspace.testkit.queue.TestRun "$@"

@@ -1,0 +1,94 @@
+package org.gridspace.testkit.queue;
+
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** The main class of a {@link Fork}: receives class names, runs each class, and answers with its {@link ClassResult}. Confined to the main thread. */
+public final class ForkMain {
+    private final Launcher launcher = LauncherFactory.create();
+    private final CurrentLog current = new CurrentLog();
+    private final PrintStream log = new PrintStream(current, true, StandardCharsets.UTF_8);
+    private final Path reports;
+
+    /** Loggers keep the {@code System.out} that they first saw, so the stream stays and its file changes. */
+    private static final class CurrentLog extends OutputStream {
+        private OutputStream file = OutputStream.nullOutputStream();
+
+        synchronized void switchTo(Path next) throws IOException {
+            file.close();
+            file = new FileOutputStream(next.toFile()); // unlike a channel, it survives an interrupt
+        }
+
+        @Override
+        public synchronized void write(int value) throws IOException {
+            file.write(value);
+        }
+
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
+            file.write(bytes, offset, length);
+        }
+    }
+
+    private ForkMain(Path reports) {
+        this.reports = reports;
+        System.setOut(log);
+        System.setErr(log);
+    }
+
+    /** Serves the queue until it closes the connection. The arguments are its socket and the module's folder for reports. */
+    @SuppressWarnings("checkstyle:IllegalCatch")
+    public static void main(String[] arguments) {
+        var fork = new ForkMain(Path.of(arguments[1]));
+        int exitCode = 0;
+        try (SocketChannel queue = SocketChannel.open(UnixDomainSocketAddress.of(arguments[0]))) {
+            var requests = new DataInputStream(Channels.newInputStream(queue));
+            while (true) {
+                ClassResult result = fork.run(requests.readUTF());
+                var answer = new ObjectOutputStream(Channels.newOutputStream(queue));
+                answer.writeObject(result);
+                answer.flush();
+            }
+        } catch (EOFException done) {
+            fork.log.flush();
+        } catch (IOException | RuntimeException | Error e) {
+            e.printStackTrace(fork.log);
+            exitCode = 1;
+        }
+        System.exit(exitCode); // tests may have left threads behind
+    }
+
+    private ClassResult run(String className) throws IOException {
+        current.switchTo(reports.resolve(className + ".log"));
+        var recorder = new ResultRecorder(className, log);
+        long start = System.nanoTime();
+        Duration usedBefore = ProcessorTime.used();
+        launcher.execute(
+                LauncherDiscoveryRequestBuilder.request()
+                        .selectors(selectClass(className))
+                        .build(),
+                recorder);
+        Thread.interrupted(); // an interrupt that a test has left would close the connection
+        Duration used = ProcessorTime.used().minus(usedBefore);
+        return new ClassResult(
+                recorder.tests(),
+                Duration.ofNanos(System.nanoTime() - start),
+                used.isNegative() ? Duration.ZERO : used);
+    }
+}

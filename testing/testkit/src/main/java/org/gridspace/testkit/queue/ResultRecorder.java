@@ -1,0 +1,75 @@
+package org.gridspace.testkit.queue;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.testkit.queue.ClassResult.Outcome;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+
+/** Collects the outcomes of one class's tests, and writes each with its duration and stack trace to the class's log. Thread-safe. */
+final class ResultRecorder implements TestExecutionListener {
+    private final String className;
+    private final PrintStream log;
+    private final List<ClassResult.Test> tests = new CopyOnWriteArrayList<>();
+    private final Map<String, Long> startNanos = new ConcurrentHashMap<>();
+
+    ResultRecorder(String className, PrintStream log) {
+        this.className = className;
+        this.log = log;
+    }
+
+    List<ClassResult.Test> tests() {
+        return List.copyOf(tests);
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        startNanos.put(test.getUniqueId(), System.nanoTime());
+    }
+
+    @Override
+    public void executionSkipped(TestIdentifier test, String reason) {
+        add(test, Outcome.SKIPPED, reason);
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        Outcome outcome = switch (result.getStatus()) {
+            case SUCCESSFUL -> Outcome.PASSED;
+            case ABORTED -> Outcome.SKIPPED;
+            case FAILED -> Outcome.FAILED;
+        };
+        if (test.isTest() || outcome != Outcome.PASSED) {
+            add(test, outcome, result.getThrowable().map(String::valueOf).orElse(""));
+            result.getThrowable().ifPresent(thrown -> thrown.printStackTrace(log));
+        }
+    }
+
+    @Override
+    public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
+        log.println(entry.getKeyValuePairs());
+    }
+
+    private void add(TestIdentifier test, Outcome outcome, String reason) {
+        long now = System.nanoTime();
+        long millis = TimeUnit.NANOSECONDS.toMillis(now - startNanos.getOrDefault(test.getUniqueId(), now));
+        String title = title(test);
+        tests.add(new ClassResult.Test(test.getUniqueId(), title, outcome, reason));
+        log.println("=== " + outcome + " in " + millis + " ms: " + title);
+    }
+
+    private String title(TestIdentifier test) {
+        if (test.getSource().orElse(null) instanceof MethodSource method) {
+            boolean isInvocation = !test.getDisplayName().startsWith(method.getMethodName());
+            return className + "." + method.getMethodName() + (isInvocation ? " " + test.getDisplayName() : "");
+        }
+        return className;
+    }
+}

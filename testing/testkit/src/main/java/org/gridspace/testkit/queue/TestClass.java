@@ -1,0 +1,69 @@
+package org.gridspace.testkit.queue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A test class of a module. Immutable.
+ *
+ * @param module the module's folder, relative to the checkout
+ * @param name the binary name of the class
+ * @param isAlone whether it has the tag {@code alone}, which keeps other classes from running beside it
+ */
+public record TestClass(String module, String name, boolean isAlone) {
+    private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
+    private static final Pattern ALONE = Pattern.compile("^@Tag\\(\"alone\"\\)", Pattern.MULTILINE);
+
+    /** Returns the classes named {@code *Test} or {@code *IT} in all modules of a checkout. */
+    public static List<TestClass> findAll(Path checkout) throws IOException {
+        List<TestClass> found = new ArrayList<>();
+        for (MatchResult module : MODULE.matcher(Files.readString(checkout.resolve("pom.xml")))
+                .results()
+                .toList()) {
+            Path sources = checkout.resolve(module.group(1)).resolve("src/test/java");
+            for (Path file : testSources(sources)) {
+                String name = sources.relativize(file)
+                        .toString()
+                        .replaceFirst("\\.java$", "")
+                        .replace('/', '.');
+                found.add(new TestClass(
+                        module.group(1),
+                        name,
+                        ALONE.matcher(Files.readString(file)).find()));
+            }
+        }
+        return found;
+    }
+
+    private static List<Path> testSources(Path sources) throws IOException {
+        if (!Files.isDirectory(sources)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.walk(sources)) {
+            return files.filter(file -> file.toString().matches(".*(Test|IT)\\.java"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Returns whether it is a system test, which only {@code --all} runs. */
+    public boolean isSystemTest() {
+        return name.endsWith("IT");
+    }
+
+    /** Returns the name without the package. */
+    public String simpleName() {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    /** Returns module and simple name, as reports and the list of durations have them. */
+    public String label() {
+        return module + " " + simpleName();
+    }
+}

@@ -1,0 +1,175 @@
+package org.gridspace.testkit.queue;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.gridspace.testkit.Checkout;
+import org.gridspace.testkit.queue.ClassResult.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/** One run of {@code ./gridspace test} after the build: selects the classes, runs them in forks, and reports. Thread-safe. */
+public final class TestRun {
+    private static final String REPORTS = "testing/testkit/target/reports";
+
+    /** Lines of seconds, module and class. It only decides the order, so it need not be complete or current. */
+    private static final String DURATIONS = "testing/build/durations.txt";
+
+    private static final double USUAL_SECONDS = 2;
+    private static final double USUAL_SYSTEM_TEST_SECONDS = 20;
+
+    /** Most tests wait for something for much of their time, so there are more forks than processors. */
+    private static final int FORKS =
+            Integer.getInteger("forks", Math.min(12, 2 * Runtime.getRuntime().availableProcessors()));
+
+    private final Path checkout;
+    private final List<String> jvmOptions;
+    private final TestQueue queue;
+    private final TestReport report;
+
+    private TestRun(Path checkout, List<TestClass> classes, List<String> jvmOptions, PrintStream out)
+            throws IOException {
+        this.checkout = checkout;
+        this.jvmOptions = jvmOptions;
+        Map<String, Double> known = durations(checkout.resolve(DURATIONS));
+        this.queue = new TestQueue(
+                classes,
+                test -> known.getOrDefault(
+                        test.label(), test.isSystemTest() ? USUAL_SYSTEM_TEST_SECONDS : USUAL_SECONDS));
+        this.report = new TestReport(out, classes.size());
+    }
+
+    /** Runs the tests. The arguments are those of {@code ./gridspace test}. */
+    public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
+        System.exit(run(Checkout.root(), List.of(arguments), "true".equals(System.getenv("CI")), System.out));
+    }
+
+    /**
+     * Runs the tests of a checkout that is built, and returns the exit code.
+     *
+     * @param arguments {@code --all}, system properties for the tests, and the simple names of classes or the folders of modules
+     * @param isSkipFailure whether a skipped test fails the run
+     */
+    public static int run(Path checkout, List<String> arguments, boolean isSkipFailure, PrintStream out)
+            throws IOException, InterruptedException, ExecutionException {
+        boolean all = arguments.contains("--all");
+        List<String> names = arguments.stream()
+                .filter(word -> !word.startsWith("-"))
+                .map(name -> name.replaceFirst("/$", ""))
+                .toList();
+        List<TestClass> found = TestClass.findAll(checkout);
+        for (String name : names) {
+            if (found.stream()
+                    .noneMatch(test ->
+                            test.simpleName().equals(name) || test.module().equals(name))) {
+                out.println("gridspace test: there is no test class or module " + name);
+                return 2;
+            }
+        }
+        List<TestClass> classes = found.stream()
+                .filter(test -> names.contains(test.simpleName())
+                        || (all || !test.isSystemTest()) && (names.isEmpty() || names.contains(test.module())))
+                .toList();
+        List<String> options = Stream.concat(
+                        Stream.of("-Dgridspace.test.sample=" + !all),
+                        arguments.stream().filter(word -> word.startsWith("-D")))
+                .toList();
+        TestReport report = new TestRun(checkout, classes, options, out).runAll();
+        out.println("Logs, times and test ids are in " + checkout.resolve(REPORTS));
+        report.printOutcomes();
+        if (isSkipFailure && report.count(Outcome.SKIPPED) > 0) {
+            out.println("gridspace test: nothing may be skipped when CI=true");
+            return 1;
+        }
+        return report.count(Outcome.FAILED) == 0 && report.count(Outcome.PASSED) > 0 ? 0 : 1;
+    }
+
+    private static Map<String, Double> durations(Path file) throws IOException {
+        Map<String, Double> seconds = new HashMap<>();
+        for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+            String[] parts = line.split(" ", 2);
+            seconds.put(parts[1], Double.valueOf(parts[0]));
+        }
+        return seconds;
+    }
+
+    private TestReport runAll() throws IOException, InterruptedException, ExecutionException {
+        long start = System.nanoTime();
+        MachineLoad before = MachineLoad.now();
+        ExecutorService threads = Executors.newFixedThreadPool(FORKS);
+        try {
+            for (Future<Boolean> each :
+                    threads.invokeAll(Collections.nCopies(FORKS, (Callable<Boolean>) () -> new Slot().work()))) {
+                each.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        report.save(Files.createDirectories(checkout.resolve(REPORTS)));
+        report.printTimes(
+                Duration.ofNanos(System.nanoTime() - start), MachineLoad.now().idleShareSince(before));
+        return report;
+    }
+
+    /** Takes classes from the queue until none is left, and keeps its fork for as long as they are of one module. Confined to one thread. */
+    private final class Slot {
+        private String module = "";
+        private @Nullable Fork fork;
+
+        boolean work() throws InterruptedException {
+            try {
+                for (Optional<TestClass> next = queue.take(module); next.isPresent(); next = queue.take(module)) {
+                    try {
+                        report.add(next.get(), run(next.get()));
+                    } finally {
+                        queue.finished(next.get());
+                    }
+                }
+                return true;
+            } finally {
+                closeFork();
+            }
+        }
+
+        private ClassResult run(TestClass test) {
+            long start = System.nanoTime();
+            Path logs = checkout.resolve(REPORTS).resolve(test.module());
+            try {
+                Fork current = fork;
+                if (current == null || !module.equals(test.module())) {
+                    closeFork();
+                    current = Fork.start(checkout.resolve(test.module()), Files.createDirectories(logs), jvmOptions);
+                    fork = current;
+                    module = test.module();
+                }
+                return current.run(test);
+            } catch (IOException e) {
+                closeFork();
+                String reason =
+                        "its process ended before the class did (" + e + "); see its log and jvm.log in " + logs;
+                var failure = new ClassResult.Test(test.name(), test.name(), Outcome.FAILED, reason);
+                return new ClassResult(List.of(failure), Duration.ofNanos(System.nanoTime() - start), Duration.ZERO);
+            }
+        }
+
+        private void closeFork() {
+            if (fork != null) {
+                fork.close();
+            }
+            fork = null;
+            module = "";
+        }
+    }
+}
