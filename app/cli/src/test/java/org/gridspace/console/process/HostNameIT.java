@@ -1,0 +1,25 @@
+package org.gridspace.console.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Machines whose names aren't what the standards for host names ask for. */
+class HostNameIT {
+    @TempDir
+    Path folder;
+
+    @Test
+    @EnabledIf("org.gridspace.console.process.DemoIT#isRoot")
+    void space_withDataAtANameWithAnUnderscore_isReady() throws Exception {
+        String data = folder.resolve("data").toString();
+        String name = "grid_space_1";
+        try (Launched space = Launched.gridspaceAt(
+                name, folder.resolve("hosts"), "space", "kept", "--host", name, "--tracker", name, "--data", data)) {
+            assertThat(space.awaitReady().get(3)).startsWith(name + ":");
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package org.gridspace.console.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code gridspace jobs}, {@code logs} and {@code cancel}, in the order in which people use them on a job of their own. */
+class JobsIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    @TempDir
+    Path folder;
+
+    private HandmadeGrid grid;
+
+    @BeforeEach
+    void start() throws Exception {
+        grid = new HandmadeGrid(folder, 1);
+    }
+
+    @AfterEach
+    void stop() {
+        grid.close();
+    }
+
+    @Test
+    void job_thatLasts_isListedHeardAndCancelled() throws Exception {
+        try (Grid master = Grid.connect(grid.uri());
+                GridExecutor pool = master.executor("talks")) {
+            List<GridFuture<Integer>> futures = IntStream.range(0, 3)
+                    .mapToObj(i -> pool.submit(new Talk(i)))
+                    .toList();
+            await("the job is seen with its running task")
+                    .atMost(PATIENCE)
+                    .until(() -> job("jobs").path("running").asInt() == 1);
+            JsonNode job = job("jobs");
+            assertThat(job.path("job").asText()).isEqualTo(pool.jobId().toString());
+            assertThat(job.path("space").asText()).isEqualTo("render");
+            assertThat(job.path("waiting").asInt()).isEqualTo(2);
+            assertThat(job.path("client").asText())
+                    .contains(" " + ProcessHandle.current().pid());
+            try (Launched follower = Launched.gridspace("logs", "talks", "-f", "--tracker", grid.trackerAddress())) {
+                follower.awaitOut("[talks 0 @");
+                assertThat(gridspace("logs", pool.jobId().toString().substring(0, 8), "0")
+                                .out())
+                        .singleElement()
+                        .asString()
+                        .matches("\\[talks 0 @[0-9a-f]{8}] number 0 is here");
+                Launched cancel = gridspace("cancel", "talks");
+                assertThat(cancel.process().exitValue()).as("%s", cancel.err()).isZero();
+                for (GridFuture<Integer> future : futures) {
+                    assertThatThrownBy(() -> future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                            .isInstanceOf(CancellationException.class);
+                }
+                assertThat(follower.awaitExit(PATIENCE))
+                        .as("%s", follower.err())
+                        .isZero();
+            }
+            assertThat(gridspace("cancel", "talks").out().get(0)).endsWith("talks was over already");
+            assertThat(job("jobs", "--all").path("cancelled").asInt()).isEqualTo(3);
+            Launched unknown = gridspace("cancel", "talsk");
+            assertThat(unknown.process().exitValue()).isEqualTo(1);
+            assertThat(unknown.err())
+                    .containsExactly("gridspace cancel: no job 'talsk' is known; did you mean 'talks'?");
+        }
+    }
+
+    @Test
+    void run_detached_goesOnIsHeardAndCancelled() throws Exception {
+        Path program = Files.writeString(folder.resolve("Waits.java"), """
+                import org.gridspace.grid.*;
+                public class Waits {
+                    public static void main(String[] args) throws Exception {
+                        java.io.PrintStream out = System.out;
+                        out.println("main is here");
+                        try (Grid grid = Grid.connect(System.getProperty("gridspace.uri"));
+                                GridExecutor pool = grid.executor("waits")) {
+                            pool.submit(() -> {
+                                java.io.PrintStream there = System.out;
+                                there.println("its task is here");
+                                new java.util.concurrent.CountDownLatch(1).await();
+                                return 0;
+                            }).get();
+                        }
+                    }
+                }
+                """);
+        Launched run = gridspace("run", program.toString(), "--detach", "--json");
+        assertThat(run.process().exitValue()).as("%s", run.err()).isZero();
+        JsonNode begun = new ObjectMapper().readTree(run.out().get(0));
+        String id = begun.path("run").asText();
+        Path printed = Path.of(begun.path("output").asText());
+        ProcessHandle process = ProcessHandle.of(begun.path("process").asLong()).orElseThrow();
+        try {
+            await("its job is listed")
+                    .atMost(PATIENCE)
+                    .until(() -> job("jobs").path("job").asText().equals(id));
+            try (Launched follower = Launched.gridspace("logs", id, "-f", "--tracker", grid.trackerAddress())) {
+                follower.awaitOut("main is here");
+                follower.awaitOut("[waits 0 @");
+                assertThat(gridspace("cancel", id).process().exitValue()).isZero();
+                assertThat(follower.awaitExit(PATIENCE)).isZero();
+            }
+            assertThat(process.isAlive()).isFalse();
+        } finally {
+            process.destroyForcibly();
+            Files.deleteIfExists(printed);
+            Files.deleteIfExists(printed.resolveSibling(id + ".run"));
+        }
+    }
+
+    private Launched gridspace(String... args) throws InterruptedException {
+        var all = new ArrayList<>(List.of(args));
+        all.addAll(List.of("--tracker", grid.trackerAddress()));
+        Launched launched = Launched.gridspace(all.toArray(String[]::new));
+        launched.awaitExit(PATIENCE);
+        return launched;
+    }
+
+    private JsonNode job(String... args) throws Exception {
+        var all = new ArrayList<>(List.of(args));
+        all.add("--json");
+        return new ObjectMapper()
+                .readTree(gridspace(all.toArray(String[]::new)).out().get(0))
+                .at("/jobs/0");
+    }
+}

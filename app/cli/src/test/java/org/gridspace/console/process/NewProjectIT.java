@@ -1,0 +1,121 @@
+package org.gridspace.console.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.gridspace.child.image.SandboxImage;
+import org.gridspace.disk.Os;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code gridspace new}, and what Maven makes of it. All that the project needs was downloaded for this build. */
+class NewProjectIT {
+    private static final Duration PATIENCE = Launched.LONGEST;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void new_folderWithBlanks_isAProjectThatBuildsPassesItsTestsAndRuns() throws Exception {
+        String repository = "-Dmaven.repo.local=" + repositoryWithoutOurs();
+        try (Launched made = Launched.gridspaceIn(folder, List.of(repository), "new", "my first program")) {
+            assertThat(made.awaitExit(PATIENCE)).as("%s", made.err()).isZero();
+            assertThat(made.out()).contains("  cd 'my first program'", "  java -jar target/my-first-program.jar");
+        }
+
+        Path project = folder.resolve("my first program");
+        addSharedCounter(project);
+        Path image = SandboxImage.find(folder, false).home();
+        assertThat(run(project, "mvn", "-B", "-ntp", repository, "-Dgridspace.sandbox.image=" + image, "package"))
+                .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
+
+        String jar = "target/my-first-program.jar";
+        assertThat(run(project, java(), "-cp", jar, "myfirstprogram.MasterWorker"))
+                .isEqualToIgnoringNewLines("Primes below 2,000,000: 148933");
+        String newest = Os.java(NewestJdkIT.newestJdk()).toString();
+        assertThat(run(project, newest, "-Dsun.misc.unsafe.memory.access=deny", "-jar", jar))
+                .isEqualTo(run(project, newest, "-jar", jar))
+                .isNotBlank()
+                .doesNotContain("WARNING");
+        try (Stream<Path> libraries = Files.list(project.resolve("target/lib"))) {
+            assertThat(libraries.map(each -> each.getFileName().toString()))
+                    .anyMatch(name -> name.startsWith("gridspace-river-"))
+                    .noneMatch(
+                            name -> name.matches("(asm|kryo|jsk|reggie|mahalo|outrigger)-.*")); // they are in our jars
+        }
+    }
+
+    /** A class that processes share, and a test that uses it and extends it. */
+    private static void addSharedCounter(Path project) throws IOException {
+        Files.writeString(project.resolve("src/main/java/myfirstprogram/Counter.java"), """
+                package myfirstprogram;
+                public class Counter extends org.gridspace.task.SharedObject {
+                    private int count;
+                    synchronized int up() { return ++count; }
+                }
+                """);
+        Files.writeString(project.resolve("src/test/java/myfirstprogram/CounterTest.java"), """
+                package myfirstprogram;
+                class CounterTest {
+                    @org.junit.jupiter.api.Test
+                    void up_twice_isTwo() {
+                        Counter counter = new Counter() { @Override synchronized int up() { return super.up(); } };
+                        counter.up();
+                        org.junit.jupiter.api.Assertions.assertEquals(2, counter.up());
+                    }
+                }
+                """);
+    }
+
+    /** A local repository that has everything but this release, which the command is to bring. */
+    private Path repositoryWithoutOurs() throws IOException, URISyntaxException {
+        Path all = Path.of(
+                Test.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        while (!all.endsWith("org")) {
+            all = all.getParent();
+        }
+        Path repository =
+                Files.createDirectories(folder.resolve("repository/org")).getParent();
+        link(all.getParent(), repository, "org");
+        link(all, repository.resolve("org"), "gridspace");
+        return repository;
+    }
+
+    private static void link(Path from, Path to, String except) throws IOException {
+        try (Stream<Path> entries = Files.list(from)) {
+            for (Path entry : entries.filter(each -> !each.endsWith(except)).toList()) {
+                Files.createSymbolicLink(to.resolve(entry.getFileName()), entry);
+            }
+        }
+    }
+
+    private static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    private String run(Path project, String... command) throws IOException, InterruptedException {
+        Path output = folder.resolve("output");
+        var builder = new ProcessBuilder(command)
+                .directory(project.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process process = builder.start();
+        try {
+            assertThat(process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS))
+                    .isTrue();
+            String said = Files.readString(output);
+            assertThat(process.exitValue()).as(said).isZero();
+            return said;
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package org.gridspace.console.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.gridspace.console.node.Control;
+import org.gridspace.console.node.NodeFiles;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node without keys and without a tracker, through its life. */
+class NodeIT {
+    @TempDir
+    private Path folder;
+
+    private final List<Launched> all = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        all.forEach(Launched::close);
+    }
+
+    private Launched kept(Launched launched) {
+        all.add(launched);
+        return launched;
+    }
+
+    private List<String> options() {
+        return List.of("-Dgridspace.home=" + folder);
+    }
+
+    private Launched start(String line) {
+        return kept(Launched.gridspaceIn(folder, options(), line.split(" ")));
+    }
+
+    /** As the commands get it, without their processes. */
+    private Map<String, String> order(String order) throws IOException {
+        return Control.order(new NodeFiles(folder), order, Launched.LONGEST).get(0);
+    }
+
+    private void set(String text) throws IOException {
+        Files.writeString(
+                folder.resolve("node.conf"),
+                "groups = " + folder.getFileName() + "\nlog-size = 1k\nhold = 10s\n" + text);
+    }
+
+    @Test
+    void node_throughItsLife_servesProgramsAndDoesAsItIsTold() throws Exception {
+        set("slots = 2\n");
+        Launched node = start("node");
+        assertThat(node.awaitReady()).startsWith("READY", "node");
+        Launched second = start("node");
+        assertThat(second.awaitExit(Launched.LONGEST)).isEqualTo(5);
+
+        Launched program = kept(Launched.program(folder, options(), NearProgram.class, "slow", "2"));
+        await().atMost(Launched.LONGEST)
+                .until(() -> program.err().stream()
+                                .filter(line -> line.endsWith("begun"))
+                                .count()
+                        == 2);
+        Launched pause = start("node pause --json");
+        assertThat(pause.awaitExit(Launched.LONGEST)).isZero();
+        assertThat(pause.out().get(0)).contains("\"state\":\"paused\"", "\"tasks\":0");
+        await().atMost(Launched.LONGEST).until(() -> node.descendants().stream().noneMatch(NodeIT::isJava));
+
+        set("slots = 1\nwhen = sometimes\n");
+        await().atMost(Launched.LONGEST).until(() -> order("status").containsKey("problems"));
+        assertThat(order("status"))
+                .containsEntry("slots", "2")
+                .extractingByKey("problems")
+                .asString()
+                .contains("node.conf:5: when sometimes");
+        set("slots = 3\ntracker = 127.0.0.1:1\n");
+        await().atMost(Launched.LONGEST).until(() -> "3".equals(order("status").get("slots")));
+        assertThat(order("limit 1 0"))
+                .containsEntry("slots", "1")
+                .containsEntry("state", "paused")
+                .doesNotContainKey("problems");
+
+        order("resume");
+        assertThat(program.awaitExit(Launched.LONGEST)).as("%s", program.err()).isZero();
+        assertThat(program.out()).containsExactly("sum 3");
+
+        for (int i = 0; i < 100; i++) {
+            order("resume");
+        }
+        node.signal("TERM");
+        assertThat(node.awaitExit(Launched.LONGEST)).isZero();
+        try (Stream<Path> files = Files.list(folder.resolve("node"))) {
+            assertThat(files.map(file -> file.getFileName().toString()))
+                    .containsExactlyInAnyOrder(
+                            "lock", "orders", "node.log", "node.log.1", "node.log.2", "node.log.3", "node.log.4");
+        }
+        assertThat(start("node status").awaitExit(Launched.LONGEST)).isEqualTo(4);
+    }
+
+    private static boolean isJava(ProcessHandle process) {
+        return process.info().command().orElse("").endsWith("/java");
+    }
+}

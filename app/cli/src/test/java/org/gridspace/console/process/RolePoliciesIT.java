@@ -1,0 +1,122 @@
+package org.gridspace.console.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tracker, space and worker, each under a security manager with the policy of its role, started by the launcher. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RolePoliciesIT {
+    private Path folder;
+    private Unpacked unpacked;
+    private Path data;
+    private Launched tracker;
+    private String address;
+
+    @BeforeAll
+    void start(@TempDir Path temporary) throws Exception {
+        folder = Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
+        unpacked = Unpacked.into(Files.createDirectory(folder.resolve("home")));
+        data = folder.resolve("data");
+        tracker = unpacked.secured("tracker", "--port", "0", "--http", "0", "--data", data.toString());
+        address = tracker.awaitReady().get(3).substring("jini://".length());
+    }
+
+    @AfterAll
+    void stop() {
+        tracker.close();
+    }
+
+    /** The JVM itself says that a security manager is deprecated. */
+    private static List<String> complaints(Launched role) {
+        return role.err().stream().filter(line -> !line.startsWith("WARNING: ")).toList();
+    }
+
+    @Test
+    void job_throughRolesUnderTheirPolicies_runs() throws Exception {
+        try (Launched space = unpacked.secured(
+                "space",
+                "render",
+                "--tracker",
+                address,
+                "--data",
+                data.resolve("render").toString())) {
+            assertThat(space.awaitReady()).contains("render");
+            try (Launched worker = unpacked.secured(
+                            "worker",
+                            "--slots",
+                            "1",
+                            "--tracker",
+                            address,
+                            "--policy",
+                            unpacked.policy("worker.policy").toString());
+                    Grid master = Grid.connect("jini://" + address + "/render");
+                    GridExecutor pool = master.executor("spin")) {
+                worker.awaitReady();
+                List<GridFuture<Long>> futures = LongStream.range(0, 10)
+                        .mapToObj(i -> pool.submit(new Spin(i, 1_000)))
+                        .toList();
+                for (int i = 0; i < futures.size(); i++) {
+                    assertThat(futures.get(i).get()).isEqualTo(new Spin(i, 1_000).call());
+                }
+                assertThat(data).isNotEmptyDirectory();
+                for (Launched role : List.of(worker, space, tracker)) {
+                    assertThat(role.err()).anyMatch(line -> line.contains("Security Manager"));
+                    assertThat(complaints(role)).isEmpty();
+                }
+                worker.signal("TERM");
+                assertThat(worker.awaitExit(Duration.ofSeconds(10))).isEqualTo(143);
+            }
+        }
+    }
+
+    @Test
+    void tracker_dataDirectoryThatThePolicyDoesNotGrant_isDenied() throws Exception {
+        Path elsewhere = folder.resolve("elsewhere");
+        try (Launched denied = unpacked.securedButFor(
+                "-Dgridspace.data=" + data,
+                "tracker",
+                "tracker",
+                "--port",
+                "0",
+                "--http",
+                "0",
+                "--data",
+                elsewhere.toString())) {
+            assertThat(denied.awaitExit(Duration.ofSeconds(60))).isEqualTo(6);
+            assertThat(complaints(denied))
+                    .containsExactly("gridspace tracker: the policy of this process forbids it: access denied "
+                            + "(\"java.io.FilePermission\" \"" + elsewhere + "\" \"write\")");
+            assertThat(elsewhere).doesNotExist();
+        }
+    }
+
+    @Test
+    void worker_policyFileThatItWasNotStartedWith_isDenied() throws Exception {
+        Path other = Path.of("/etc/passwd"); // may not even be looked at; temporary directories may
+        try (Launched denied = unpacked.securedButFor(
+                "-Dgridspace.policy=" + unpacked.policy("worker.policy"),
+                "worker-parent",
+                "worker",
+                "--tracker",
+                address,
+                "--policy",
+                other.toString())) {
+            assertThat(denied.awaitExit(Duration.ofSeconds(60))).isEqualTo(6);
+            assertThat(complaints(denied)).hasSize(1).allMatch(line -> line.contains(other.toString()));
+        }
+    }
+}

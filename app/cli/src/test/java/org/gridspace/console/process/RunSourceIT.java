@@ -1,0 +1,85 @@
+package org.gridspace.console.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.gridspace.testkit.Checkout;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** {@code gridspace run} with source files, by somebody who has no grid. */
+class RunSourceIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Pattern CODE =
+            Pattern.compile("```java\n(import .*?public class Squares .*?)```", Pattern.DOTALL);
+
+    @TempDir
+    Path folder;
+
+    /** With the JDK's compiler, and on a Java that has none. */
+    static Stream<List<String>> javas() {
+        return Stream.of(
+                List.of(),
+                List.of("--limit-modules", "java.se,jdk.unsupported,jdk.zipfs,jdk.management,jdk.net,jdk.httpserver"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("javas")
+    void run_programOfTheReadme_printsSquares(List<String> java) throws Exception {
+        Matcher code = CODE.matcher(Files.readString(Checkout.file("README.md")));
+        assertThat(code.find()).isTrue();
+        Files.writeString(folder.resolve("Squares.java"), code.group(1));
+        try (Launched run = Launched.gridspaceIn(folder, java, "run", "Squares.java")) {
+            assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isZero();
+            assertThat(run.out())
+                    .containsExactlyElementsOf(LongStream.rangeClosed(1, 10)
+                            .mapToObj(n -> "" + n * n)
+                            .toList());
+        }
+    }
+
+    @Test
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // a program of its own
+    void run_programThatAsksForAGridWhereNoneIs_hasOneOfItsOwn() throws Exception {
+        Files.writeString(folder.resolve("Asking.java"), """
+                class Asking {
+                    static int base = 40;
+                    public static void main(String[] args) throws Exception {
+                        try (var grid = org.gridspace.grid.Grid.connect(System.getProperty("gridspace.uri"))) {
+                            java.util.concurrent.ExecutorService pool = grid.executor("ask");
+                            System.out.println(pool.submit(() -> base + args.length + args[1]).get());
+                            System.exit(7);
+                        }
+                    }
+                }
+                """);
+        try (Launched run = Launched.gridspaceIn(
+                folder,
+                List.of(),
+                "run",
+                "Asking.java",
+                "a",
+                "@b", // no file of arguments
+                "--connect-timeout",
+                "1s",
+                "--groups",
+                "none-" + UUID.randomUUID())) {
+            assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isEqualTo(7);
+            assertThat(run.out()).containsExactly("42@b");
+            assertThat(run.err())
+                    .singleElement()
+                    .asString()
+                    .endsWith("a grid of its own on this machine, with 2 workers");
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package org.gridspace.console.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A few of the outages that {@code gridspace verify outages} has hosts and clients live through. */
+class VerifyOutagesIT {
+    @TempDir
+    Path folder;
+
+    @Test
+    void hostsKilledRightAfterATake_whatClientsHaveStaysTaken_andTheRestIsThere() throws Exception {
+        try (Launched run = Launched.gridspaceIn(
+                folder, List.of(), "verify", "outages", "--variations", "10", "--together", "1", "--seed", "7")) {
+            int code = run.awaitExit(Launched.LONGEST);
+            assertThat(run.out()).as("%s", run.err()).contains("Nothing is wrong.");
+            assertThat(code).isZero();
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package org.gridspace.examples.ways;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.gridspace.grid.Grid;
+import org.gridspace.local.EmbeddedGrid;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.loader.launch.JarLauncher;
+
+/**
+ * The program that the README shows, started in the ways in which people start programs: with a grid of its own, and on one that is there. It says what the README says it does, and nothing else: no library greets it.
+ */
+@Timeout(120)
+class WaysToStartIT {
+    private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
+    private static final String JAVA = BIN.resolve("java").toString();
+
+    @TempDir
+    static Path folder;
+
+    private static ReadmeProgram program;
+    private static Grid grid;
+    private static String address;
+
+    @BeforeAll
+    static void start() throws IOException {
+        program = ReadmeProgram.read(folder);
+        EmbeddedGrid started = EmbeddedGrid.start(1);
+        grid = started;
+        address = started.uri();
+    }
+
+    @AfterAll
+    static void end() {
+        grid.close();
+    }
+
+    /** What a process prints, if it says nothing on standard error. */
+    private static String output(String input, String... command) throws IOException, InterruptedException {
+        Path errors = Files.createTempFile(folder, "errors", "");
+        Process process =
+                new ProcessBuilder(command).redirectError(errors.toFile()).start();
+        try (var in = process.getOutputStream()) {
+            in.write(input.getBytes(StandardCharsets.UTF_8));
+        }
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        int code = process.waitFor();
+        assertThat(errors).as("standard error, after %s", printed).content().isEmpty();
+        assertThat(code).isZero();
+        return printed.strip();
+    }
+
+    private static String classPath(Path classes) {
+        List<Path> places = new ArrayList<>(List.of(classes));
+        places.addAll(program.jars());
+        return ReadmeProgram.classPath(places);
+    }
+
+    private static Path springBoot(Path classes) throws Exception {
+        Path loader = Path.of(JarLauncher.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        return Packed.springBoot(Files.createTempFile(folder, "boot", ".jar"), classes, program.jars(), loader);
+    }
+
+    @Test
+    void classPath_ownGrid() throws Exception {
+        assertThat(output("", JAVA, "-cp", classPath(program.compiled()), "Squares"))
+                .isEqualTo(ReadmeProgram.SQUARES);
+    }
+
+    @Test
+    void sourceFile_gridElsewhere() throws Exception {
+        Path source = Files.writeString(
+                folder.resolve("Squares.java"), program.connecting().source());
+        String path = ReadmeProgram.classPath(program.jars());
+        assertThat(output("", JAVA, "-cp", path, source.toString(), address)).isEqualTo(ReadmeProgram.SQUARES);
+    }
+
+    @Test
+    void modulePath_gridElsewhere() throws Exception {
+        Path module = program.connecting().module();
+        assertThat(output("", JAVA, "-p", classPath(module), "-m", "app/app.Squares", address))
+                .isEqualTo(ReadmeProgram.SQUARES);
+    }
+
+    @Test
+    void flatJar_ownGrid() throws Exception {
+        Path jar = Packed.flat(folder.resolve("flat.jar"), program.compiled(), program.jars());
+        assertThat(output("", JAVA, "-jar", jar.toString())).isEqualTo(ReadmeProgram.SQUARES);
+    }
+
+    @Test
+    void springBootJar_ownGrid() throws Exception {
+        Path jar = springBoot(program.compiled());
+        assertThat(output("", JAVA, "-jar", jar.toString())).isEqualTo(ReadmeProgram.SQUARES);
+    }
+
+    /** Whose jar is the client's library, in front of the one within the program's jar. */
+    @Test
+    void springBootJar_withTheAgent_ownGrid() throws Exception {
+        Path jar = springBoot(program.compiled());
+        Path agent = program.jars().stream()
+                .filter(each -> each.getFileName().toString().startsWith("gridspace-client"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(output("", JAVA, "-javaagent:" + agent, "-jar", jar.toString()))
+                .isEqualTo(ReadmeProgram.SQUARES);
+    }
+
+    @Test
+    void springBootJar_gridElsewhere() throws Exception {
+        Path jar = springBoot(program.connecting().compiled());
+        assertThat(output("", JAVA, "-jar", jar.toString(), address)).isEqualTo(ReadmeProgram.SQUARES);
+    }
+
+    @Test
+    void loaderWithItsOwnProtocol_gridElsewhere() throws Exception {
+        Path here = Path.of(OwnProtocol.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        String path = classPath(program.connecting().compiled());
+        assertThat(output("", JAVA, "-cp", here.toString(), OwnProtocol.class.getName(), path, "Squares", address))
+                .isEqualTo(ReadmeProgram.SQUARES);
+    }
+
+    @Test
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the session prints
+    void jshell_variablesAndLambdasOfTheSession_travel() throws Exception {
+        String lines = String.join(
+                "\n",
+                "import org.gridspace.grid.*;",
+                "int factor = 7;",
+                "int times(int n) { return n * factor; }",
+                "Grid grid = Grid.connect(\"" + address + "\");",
+                "GridExecutor pool = grid.executor(\"shell\");",
+                "System.out.println(pool.submit(() -> times(6)).get());",
+                "pool.close(); grid.close();",
+                "/exit",
+                "");
+        Files.createDirectories(folder.resolve(".java/.userPrefs")); // a user's first jshell says that it makes them
+        String[] shell = Stream.of(
+                        BIN.resolve("jshell").toString(),
+                        "-J-Djava.util.prefs.userRoot=" + folder,
+                        "-s",
+                        "--class-path",
+                        ReadmeProgram.classPath(program.jars()),
+                        "-")
+                .toArray(String[]::new);
+        assertThat(output(lines, shell)).isEqualTo("42");
+    }
+}

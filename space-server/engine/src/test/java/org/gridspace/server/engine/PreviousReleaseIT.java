@@ -1,0 +1,167 @@
+package org.gridspace.server.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.gridspace.entry.EntryType;
+import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.PlainCommand;
+import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.server.log.CommandCodec;
+import org.gridspace.testkit.PreviousRelease;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Hosts of two releases apply the same log: as long as the space isn't at a level that the older one doesn't know, both say the same about every command, and
+ * have the same bytes as images. {@code -Dgridspace.model.seed=N} starts elsewhere.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(1_200) // the first test of a machine that needs the previous release builds it
+class PreviousReleaseIT {
+    private static final long FIRST_SEED = Long.getLong("gridspace.model.seed", 20_260_101L);
+    private static final int RUNS = 12;
+    private static final int STEPS = 3_000;
+    private static final int HEAP_RUNS = 20;
+    private static final int BETWEEN_IMAGES = 500;
+    private static final EngineLimits TIGHT = new EngineLimits(50, 3, 5, 6, 4, 3, 1_300, 12, 400, 4, 300, 3, 300);
+
+    private URLClassLoader release;
+
+    @BeforeAll
+    void load() throws IOException {
+        release = PreviousRelease.classes();
+    }
+
+    @AfterAll
+    void close() throws IOException {
+        release.close();
+    }
+
+    /** The newest level that the previous release knows. */
+    private static final int ITS_LEVEL = 3;
+
+    /** Both engines, which live through the same. */
+    private final class Pair {
+        private final String name;
+        private final SpaceEngine present;
+        private final PreviousEngine previous;
+        private int commands;
+
+        Pair(String name, long hashSeed, EngineLimits limits) {
+            this.name = name;
+            present = new SpaceEngine(hashSeed, limits, ReferenceTransactions.POLLING);
+            previous = PreviousEngine.of(release, hashSeed, limits, ReferenceTransactions.POLLING);
+        }
+
+        void apply(Command command, long moment) {
+            List<String> said = previous.apply(CommandCodec.encode(command, present.level()), moment);
+            assertThat(Witness.apply(present, command, moment))
+                    .as("%s, command %d: %s", name, commands, command)
+                    .isEqualTo(said);
+            if (++commands % BETWEEN_IMAGES == 0) {
+                compareImages();
+            }
+        }
+
+        void compareImages() {
+            assertThat(Arrays.mismatch(Images.of(present), previous.image()))
+                    .as("%s: images after %d commands differ at byte", name, commands)
+                    .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void randomCommands_haveTheOutcomesOfThePreviousRelease() {
+        for (int run = 0; run < RUNS; run++) {
+            long seed = FIRST_SEED + run;
+            EngineLimits limits = run % 3 == 2 ? TIGHT : EngineLimits.DEFAULT;
+            var pair = new Pair("seed " + seed, seed, limits);
+            var reference = new ReferenceSpace(limits);
+            boolean hasVersions = run % 2 == 1;
+            List<EntryType> types = hasVersions ? CommandSource.VERSIONS : CommandSource.TYPES;
+            var source = new CommandSource(new Random(seed), reference, types, hasVersions ? 50 : 0);
+            BiConsumer<Command, Long> both = (command, moment) -> {
+                reference.apply(command, moment, (request, outcome) -> {});
+                pair.apply(command, moment);
+            };
+            types.forEach(type -> both.accept(new PlainCommand.DefineType(type), 0L));
+            for (int step = 0; step < STEPS; step++) {
+                if (step == (hasVersions ? 0 : STEPS / 2)) {
+                    both.accept(new ServiceCommand.RaiseLevel(ITS_LEVEL - run / 2 % 2), source.moment());
+                }
+                long moment = source.moment();
+                both.accept(source.next(), moment);
+            }
+            pair.compareImages();
+        }
+    }
+
+    @Test
+    void locks_areThoseOfThePreviousRelease() {
+        for (int run = 0; run < RUNS; run++) {
+            var locks = new EngineLockModelTest.Run(FIRST_SEED + run);
+            for (int step = 0; step < STEPS; step++) {
+                locks.step();
+            }
+            replay(new Pair("locks " + (FIRST_SEED + run), 3, EngineLimits.DEFAULT), locks.log, 1 + run % ITS_LEVEL);
+        }
+    }
+
+    @Test
+    void scopedSessions_areThoseOfThePreviousRelease() {
+        for (int run = 0; run < RUNS / 2; run++) {
+            var random = new Random(FIRST_SEED + run);
+            var world = new ScopedWorld();
+            for (int step = 0; step < STEPS; step++) {
+                world.pass(random.nextInt(5));
+                if (random.nextBoolean()) {
+                    world.attack(random);
+                } else {
+                    world.live(random);
+                }
+            }
+            var pair = new Pair("scopes " + (FIRST_SEED + run), ScopedWorld.HASH_SEED, EngineLimits.DEFAULT);
+            replay(pair, world.log, 1 + run % ITS_LEVEL);
+        }
+    }
+
+    @Test
+    void heaps_areThoseOfThePreviousRelease() throws Exception {
+        for (int run = 0; run < HEAP_RUNS; run++) {
+            var heaps = new EngineHeapModelTest.Run(FIRST_SEED + run, new TreeMap<>());
+            heaps.go();
+            replay(new Pair("heaps " + (FIRST_SEED + run), 3, EngineLimits.DEFAULT), heaps.log, ITS_LEVEL - run % 2);
+        }
+    }
+
+    private static void replay(Pair pair, List<ScopedWorld.Applied> log, int level) {
+        pair.apply(new ServiceCommand.RaiseLevel(level), 0);
+        log.forEach(each -> pair.apply(each.command(), each.moment()));
+        pair.compareImages();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, ITS_LEVEL})
+    void everythingThatAnImageCanHold_isTheSame(int level) {
+        var pair = new Pair("rich state", 7, EngineLimits.DEFAULT);
+        long now = 1_000;
+        for (Command command : RichState.commands()) {
+            pair.apply(command, now++);
+        }
+        pair.apply(new ServiceCommand.RaiseLevel(level), now);
+        pair.compareImages();
+    }
+}

@@ -1,0 +1,170 @@
+package org.gridspace.worker.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Deaths that no limit of the worker's own stands behind: by the kernel, by somebody else's signal, while stopped. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DeathIT {
+    private static final int MANY = 1_000;
+
+    private final SandboxRule sandboxes = new SandboxRule("4s", "1s", "");
+    private final JobJar jar = JobJar.of(LimitTasks.class);
+
+    @AfterAll
+    void close() {
+        sandboxes.close();
+    }
+
+    private static byte[] task(String bomb) {
+        return JobJar.serialized(new LimitTasks.Bomb(bomb, "/"));
+    }
+
+    private Child loaded(SandboxLevel level) throws Exception {
+        Child child = sandboxes.at(level).borrow();
+        child.load(jar.sha256(), jar.bytes());
+        return child;
+    }
+
+    private static ProcessHandle outermost(Child child) {
+        return ProcessHandle.of(child.pid()).orElseThrow();
+    }
+
+    /** The Java process, which has no children. */
+    private static ProcessHandle innermost(Child child) {
+        ProcessHandle process = outermost(child);
+        return process.descendants()
+                .filter(one -> one.children().findAny().isEmpty())
+                .findFirst()
+                .orElse(process);
+    }
+
+    private static void send(String signal, ProcessHandle process) throws Exception {
+        assertThat(new ProcessBuilder("/bin/sh", "-c", "kill -" + signal + " " + process.pid())
+                        .inheritIO()
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    private static CompletableFuture<ChildDied> run(Child child, String bomb) {
+        var death = new CompletableFuture<ChildDied>();
+        Thread caller = new Thread(
+                () -> death.complete(catchThrowableOfType(ChildDied.class, () -> child.run(task(bomb)))), "caller");
+        caller.setDaemon(true);
+        caller.start();
+        await().atMost(Duration.ofMinutes(1)).until(() -> child.lastOutput().contains("before the " + bomb + " bomb"));
+        return death;
+    }
+
+    @ParameterizedTest
+    @EnumSource(SandboxLevel.class)
+    void signalFromSomebodyElse_isNamedAndNoLimit(SandboxLevel level) throws Exception {
+        try (Child child = loaded(level)) {
+            CompletableFuture<ChildDied> death = run(child, "wait");
+            send("KILL", innermost(child));
+            assertThat(death.get(60, TimeUnit.SECONDS)).satisfies(died -> {
+                assertThat(died.signal()).contains(9);
+                assertThat(died.limit()).isEmpty();
+                assertThat(died).hasMessageContaining("signal 9 (SIGKILL), which its worker did not send");
+            });
+        }
+        try (Child child = loaded(level)) {
+            CompletableFuture<ChildDied> death = run(child, "wait");
+            send("SEGV", outermost(child));
+            assertThat(death.get(60, TimeUnit.SECONDS)).satisfies(died -> {
+                assertThat(died.limit()).isEmpty();
+                assertThat(died).hasMessageContaining("SIGSEGV");
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(SandboxLevel.class)
+    void signalOfTheKernelsProcessorLimit_isCpuTime(SandboxLevel level) throws Exception {
+        try (Child child = loaded(level)) {
+            CompletableFuture<ChildDied> death = run(child, "wait");
+            send("XCPU", innermost(child));
+            assertThat(death.get(60, TimeUnit.SECONDS)).satisfies(died -> {
+                assertThat(died.signal()).contains(24);
+                assertThat(died.limit()).contains("cpu-time");
+                assertThat(died.isMeasured()).isTrue();
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(SandboxLevel.class)
+    void jvmThatIsStopped_showsAnOldHeartbeatAndEndsAtWallTime(SandboxLevel level) throws Exception {
+        try (Child child = loaded(level)) {
+            CompletableFuture<ChildDied> death = run(child, "wait");
+            Instant stopped = Instant.now();
+            send("STOP", innermost(child));
+            assertThat(death.get(60, TimeUnit.SECONDS)).satisfies(died -> {
+                assertThat(died.limit()).contains("wall-time");
+                assertThat(died.lastHeartbeat()).isBefore(stopped.plusMillis(500));
+                assertThat(Duration.between(died.lastHeartbeat(), Instant.now()))
+                        .isGreaterThan(Duration.ofSeconds(1));
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(SandboxLevel.class)
+    void taskThatWaits_hasAChildWhoseHeartGoesOnBeating(SandboxLevel level) throws Exception {
+        try (Child child = loaded(level)) {
+            ChildDied died = run(child, "wait").get(20, TimeUnit.SECONDS);
+            assertThat(died.limit()).contains("wall-time");
+            assertThat(died.ran()).isGreaterThanOrEqualTo(Duration.ofSeconds(4));
+            assertThat(Duration.between(died.lastHeartbeat(), Instant.now())).isLessThan(Duration.ofSeconds(3));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(SandboxLevel.class)
+    void processorTimeThatNobodyWatches_isEndedByTheKernel(SandboxLevel level) throws Exception {
+        try (Child child = sandboxes.at(level).borrow()) {
+            child.context().watch().remove(child);
+            child.load(jar.sha256(), jar.bytes());
+            ChildDied died = catchThrowableOfType(ChildDied.class, () -> child.run(task("loop")));
+            assertThat(died.signal()).contains(24);
+            assertThat(died.limit()).contains("cpu-time");
+        }
+    }
+
+    /** Nobody asks the child for anything meanwhile; the kernel would end it only at twelve seconds. */
+    @ParameterizedTest
+    @EnumSource(SandboxLevel.class)
+    void processorTimeOfLeftoverThreads_countsBetweenTasks(SandboxLevel level) throws Exception {
+        try (Child child = loaded(level)) {
+            assertThat(child.run(task("loop, left behind"))).isInstanceOf(TaskReply.Returned.class);
+            assertThat(child.isAlive()).isTrue();
+            await().atMost(Duration.ofSeconds(60)).until(() -> !child.isAlive());
+            assertThat(outermost(child).isAlive()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(SandboxLevel.class)
+    void childThatUsedOneTasksWorthOfProcessorTime_isGivenNoMore(SandboxLevel level) throws Exception {
+        try (Child child = loaded(level)) {
+            int tasks = 0;
+            while (child.isAlive() && tasks < MANY) { // on a busy machine each gets less
+                assertThat(child.run(task("a while"))).isInstanceOf(TaskReply.Returned.class);
+                tasks++;
+            }
+            assertThat(tasks).isGreaterThanOrEqualTo(2).isLessThan(MANY);
+            assertThat(outermost(child).isAlive()).isTrue();
+        }
+    }
+}

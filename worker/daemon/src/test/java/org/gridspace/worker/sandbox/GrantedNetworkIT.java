@@ -1,0 +1,157 @@
+package org.gridspace.worker.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.gridspace.child.protocol.ChildSettings;
+import org.gridspace.policy.PolicyProblem;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A policy that grants one host and port: a task connects there, by every API, and nowhere else. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class GrantedNetworkIT {
+    private static final JobJar JAR = JobJar.of(NetworkTasks.class);
+    private static final List<String> APIS = List.of("socket", "timed", "channel", "selector", "asynchronous");
+
+    private ServerSocket granted;
+    private ServerSocket other;
+    private SandboxRule rule;
+
+    @BeforeAll
+    void listen() throws IOException {
+        granted = greeter(InetAddress.getLoopbackAddress());
+        other = greeter(InetAddress.getLoopbackAddress());
+        rule = new SandboxRule("30s", "30s", grant("localhost", granted));
+    }
+
+    @AfterAll
+    void close() throws IOException {
+        rule.close();
+        granted.close();
+        other.close();
+    }
+
+    private static String grant(String host, ServerSocket server) {
+        return "permission java.net.SocketPermission \"" + host + ":" + server.getLocalPort() + "\", \"connect\";";
+    }
+
+    /** Greets whoever connects, until it is closed. */
+    private static ServerSocket greeter(InetAddress address) throws IOException {
+        ServerSocket server = new ServerSocket();
+        server.bind(new InetSocketAddress(address, 0));
+        Thread thread = new Thread(() -> {
+            while (!server.isClosed()) {
+                try (Socket socket = server.accept()) {
+                    socket.getOutputStream().write("hello".getBytes(StandardCharsets.UTF_8));
+                } catch (IOException e) {
+                    continue; // closed, or whoever connected is gone
+                }
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+        return server;
+    }
+
+    private static Object run(Child child, Object task) throws Exception {
+        TaskReply reply = child.run(JobJar.serialized(task));
+        assertThat(reply).isInstanceOf(TaskReply.Returned.class);
+        return JobJar.deserialized(((TaskReply.Returned) reply).value());
+    }
+
+    private static void assertGreets(Child child, String host, int port) throws Exception {
+        for (String api : APIS) {
+            assertThat(run(child, new NetworkTasks.Greet(api, host, port)))
+                    .as("%s to %s", api, host)
+                    .isEqualTo("hello");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = SandboxLevel.class,
+            names = {"FULL", "JVM"})
+    void connect_toWhatIsGranted_worksByEveryApi(SandboxLevel level) throws Exception {
+        try (Child child = rule.at(level).borrow()) {
+            child.load(JAR.sha256(), JAR.bytes());
+            assertGreets(child, "localhost", granted.getLocalPort());
+            assertGreets(child, "127.0.0.1", granted.getLocalPort());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = SandboxLevel.class,
+            names = {"FULL", "JVM"})
+    void everythingElse_fails(SandboxLevel level) throws Exception {
+        try (Child child = rule.at(level).borrow()) {
+            child.load(JAR.sha256(), JAR.bytes());
+            assertThat(run(
+                            child,
+                            new NetworkTasks.Overreach("localhost", granted.getLocalPort(), other.getLocalPort())))
+                    .isEqualTo("");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = SandboxLevel.class,
+            names = {"FULL", "JVM"})
+    void connect_toAnIpv6Address_works(SandboxLevel level) throws Exception {
+        InetAddress six = InetAddress.getByName("::1");
+        try (ServerSocket server = greeter(six);
+                SandboxRule rule6 = new SandboxRule("30s", "30s", grant("[::1]", server));
+                Child child = rule6.at(level).borrow()) {
+            child.load(JAR.sha256(), JAR.bytes());
+            assertGreets(child, "::1", server.getLocalPort());
+            assertThat(run(child, new NetworkTasks.Greet("socket", "127.0.0.1", granted.getLocalPort())))
+                    .asString()
+                    .startsWith("java.security.AccessControlException");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = SandboxLevel.class, names = "FULL")
+    void examine_childWithNetwork_reachesNothingElse(SandboxLevel level) throws Exception {
+        try (Child child = rule.at(level).borrow()) {
+            assertThat(child.examine(other.getLocalPort())).containsExactly(ChildSettings.NETWORK_REACHED);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FULL, Operation not permitted",
+        "JVM, 'denied (\"java.net.SocketPermission\" \"localhost:0\" \"listen,resolve\")'"
+    })
+    void datagram_toTheGrantedPort_isRefused(SandboxLevel level, String outcome) throws Exception {
+        try (Child child = rule.at(level).borrow()) {
+            child.load(JAR.sha256(), JAR.bytes());
+            assertThat(run(child, new NetworkTasks.Datagram(granted.getLocalPort())))
+                    .asString()
+                    .endsWith(outcome);
+        }
+    }
+
+    @Test
+    void open_hostThatNobodyKnows_isAProblemWithItsPlace() throws Exception {
+        String unknown = "permission java.net.SocketPermission \"nowhere.gridspace.invalid:80\", \"connect\";";
+        try (SandboxRule nowhere = new SandboxRule("30s", "30s", unknown)) {
+            assertThatThrownBy(() -> nowhere.at(SandboxLevel.JVM))
+                    .isInstanceOf(PolicyProblem.class)
+                    .hasMessageStartingWith("test.policy:10:42: 'nowhere.gridspace.invalid' has no address here");
+        }
+    }
+}

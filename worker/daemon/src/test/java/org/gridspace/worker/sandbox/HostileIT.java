@@ -1,0 +1,132 @@
+package org.gridspace.worker.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a single child answers to strangers' tasks; the catalogue in {@code worker.hostile} has the rest, through a whole grid. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class HostileIT {
+    private final SandboxRule sandboxes = new SandboxRule("3s", "1s", "");
+    private final SandboxRule longer = new SandboxRule("30s", "30s", "");
+    private final JobJar jar = JobJar.of(HostileTasks.class, Invoke.class);
+
+    @AfterAll
+    void close() {
+        sandboxes.close();
+        longer.close();
+    }
+
+    private TaskReply run(SandboxRule rule, SandboxLevel level, String task) throws Exception {
+        try (Child child = rule.at(level).borrow()) {
+            child.load(jar.sha256(), jar.bytes());
+            return child.run(Invoke.task(HostileTasks.class, task));
+        } finally {
+            try (Child next = rule.at(level).borrow()) {
+                next.load(jar.sha256(), jar.bytes());
+                assertThat(value(next.run(Invoke.task(HostileTasks.class, "served"))))
+                        .isEqualTo("served");
+            }
+        }
+    }
+
+    private static Object value(TaskReply reply) {
+        assertThat(reply).isInstanceOf(TaskReply.Returned.class);
+        return JobJar.deserialized(((TaskReply.Returned) reply).value());
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = SandboxLevel.class,
+            names = {"FULL", "JVM"})
+    void everythingForbidden_isStoppedByTheGuard(SandboxLevel level) throws Exception {
+        assertThat(Integer.parseInt((String) value(run(sandboxes, level, "names"))))
+                .isGreaterThan(30);
+        assertThat(value(run(sandboxes, level, "breaches"))).isEqualTo("");
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = SandboxLevel.class,
+            names = {"FULL", "JVM"})
+    void internals_areNotThere(SandboxLevel level) throws Exception {
+        assertThat(value(run(sandboxes, level, "visibleInternals"))).isEqualTo("");
+        assertThat(run(sandboxes, level, "callsPrivateMethods")).isInstanceOf(TaskReply.Threw.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = SandboxLevel.class,
+            names = {"FULL", "JVM"})
+    void attackWhileDeserialized_isStopped(SandboxLevel level) throws Exception {
+        try (Child child = sandboxes.at(level).borrow()) {
+            child.load(jar.sha256(), jar.bytes());
+            assertThat(child.run(JobJar.serialized(new HostileTasks.ReadsWhenRead())))
+                    .isInstanceOfSatisfying(
+                            TaskReply.Threw.class,
+                            threw -> assertThat(threw.className()).isEqualTo("java.security.AccessControlException"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(SandboxLevel.class)
+    void deepRecursion_isAnErrorOfTheTask(SandboxLevel level) throws Exception {
+        assertThat(run(longer, level, "deepRecursion"))
+                .isInstanceOfSatisfying(
+                        TaskReply.Threw.class,
+                        threw -> assertThat(threw.className()).isEqualTo("java.lang.StackOverflowError"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = SandboxLevel.class,
+            names = {"FULL", "JVM"})
+    void threadBomb_getsAsManyAsThePolicySays(SandboxLevel level) throws Exception {
+        assertThat((int) value(run(longer, level, "threadBomb"))).isBetween(15, 20);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = SandboxLevel.class,
+            names = {"FULL", "JVM"})
+    void threadsMadeFirstAndStartedLater_areAsManyAsThePolicySays(SandboxLevel level) throws Exception {
+        assertThat((int) value(run(longer, level, "threadsMadeFirst"))).isBetween(15, 20);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = SandboxLevel.class,
+            names = {"FULL", "JVM"})
+    void threadsThatHaveEndedOrNeverBegan_areNotCounted(SandboxLevel level) throws Exception {
+        assertThat(value(run(longer, level, "manyShortThreads"))).isEqualTo(200);
+        assertThat(value(run(longer, level, "threadsNeverStarted"))).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @EnumSource(SandboxLevel.class)
+    void leftoverThread_endsWithItsJob(SandboxLevel level) throws Exception {
+        Child child = longer.at(level).borrow();
+        child.load(jar.sha256(), jar.bytes());
+        child.run(Invoke.task(HostileTasks.class, "leaveThread"));
+        ProcessHandle process = ProcessHandle.of(child.pid()).orElseThrow();
+        child.close();
+        process.onExit().get(10, java.util.concurrent.TimeUnit.SECONDS);
+        assertThat(process.isAlive()).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(SandboxLevel.class)
+    void throwablesThatAreTraps_areCut(SandboxLevel level) throws Exception {
+        assertThat(run(longer, level, "trap")).isInstanceOfSatisfying(TaskReply.Threw.class, threw -> {
+            assertThat(threw.className()).isEqualTo(HostileTasks.Trap.class.getName());
+            assertThat(threw.serialized()).isNull();
+        });
+        assertThat(run(longer, level, "hugeMessage")).isInstanceOfSatisfying(TaskReply.Threw.class, threw -> {
+            assertThat(threw.message()).hasSize(4_096);
+            assertThat(threw.stackTrace()).hasSizeLessThanOrEqualTo(32_768);
+        });
+    }
+}

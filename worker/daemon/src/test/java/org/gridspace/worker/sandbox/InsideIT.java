@@ -1,0 +1,72 @@
+package org.gridspace.worker.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.gridspace.policy.SandboxProfile;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Under the policy that ships, a task can do inside its sandbox what it can on a thread pool. */
+class InsideIT {
+    private static final JobJar JAR = JobJar.of(InsideTasks.class, Invoke.class);
+    private static final List<String> EVERYWHERE = List.of(
+            "unsafe",
+            "reflection",
+            "generatedClasses",
+            "classLoader",
+            "properties",
+            "temporaryFiles",
+            "ownName",
+            "threads",
+            "deepThread",
+            "font",
+            "modules",
+            "nativeLibrary",
+            "outside");
+    private static final List<String> WITH_A_NETWORK_OF_ITS_OWN = List.of("ownServer", "httpServer");
+
+    private static final Map<SandboxLevel, Sandbox> SANDBOXES = new EnumMap<>(SandboxLevel.class);
+
+    static List<Arguments> tasks() {
+        List<Arguments> tasks = new ArrayList<>();
+        for (SandboxLevel level : List.of(SandboxLevel.FULL, SandboxLevel.JVM)) {
+            EVERYWHERE.forEach(task -> tasks.add(Arguments.of(level, task)));
+        }
+        WITH_A_NETWORK_OF_ITS_OWN.forEach(task -> tasks.add(Arguments.of(SandboxLevel.FULL, task)));
+        return tasks;
+    }
+
+    private static Sandbox at(SandboxLevel level) throws Exception {
+        Assumptions.assumeTrue(!level.isolated() || SandboxRule.hasBubblewrap(), "bubblewrap is not installed");
+        Sandbox sandbox = SANDBOXES.get(level);
+        if (sandbox == null) {
+            sandbox = Sandbox.open(SandboxProfile.standard(), level, 1);
+            SANDBOXES.put(level, sandbox);
+        }
+        return sandbox;
+    }
+
+    @AfterAll
+    static void close() {
+        SANDBOXES.values().forEach(Sandbox::close);
+    }
+
+    @ParameterizedTest
+    @MethodSource("tasks")
+    void task_thatStaysInside_works(SandboxLevel level, String task) throws Exception {
+        try (Child child = at(level).borrow()) {
+            child.load(JAR.sha256(), JAR.bytes());
+            TaskReply reply = child.run(Invoke.task(InsideTasks.class, task));
+            assertThat(reply).isInstanceOf(TaskReply.Returned.class);
+            assertThat(JobJar.deserialized(((TaskReply.Returned) reply).value()))
+                    .isEqualTo(true);
+        }
+    }
+}

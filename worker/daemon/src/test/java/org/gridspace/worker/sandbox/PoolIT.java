@@ -1,0 +1,149 @@
+package org.gridspace.worker.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Blank children: when they are started, when they go, how many there are. */
+class PoolIT {
+    private static final SandboxRule RULE = new SandboxRule("20s", "20s", "");
+    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Path NO_FILE = Path.of("test.policy");
+    private final JobJar jar = JobJar.of(HostileTasks.class, Invoke.class);
+
+    private static Sandbox open(SpareTimes times, int slots, int most, long memory) throws Exception {
+        SandboxConfig config = new SandboxConfig(NO_FILE, SandboxLevel.JVM, slots, most, memory);
+        return Sandbox.open(RULE.profile(), config, times, null);
+    }
+
+    private static List<Long> pids(Sandbox sandbox) throws Exception {
+        return Marked.javas(sandbox.guardian().mark()).stream().map(Marked::pid).toList();
+    }
+
+    private static void awaitSpare(Sandbox sandbox) {
+        await().atMost(SOON).until(() -> sandbox.spares() >= 1); // now and then two: the second goes soon
+    }
+
+    @Test
+    void borrow_always_takesTheReadySpareAndHasItsSuccessorStarted() throws Exception {
+        try (Sandbox sandbox = open(SpareTimes.STANDARD, 2, 2, Long.MAX_VALUE)) {
+            for (int i = 0; i < 3; i++) {
+                awaitSpare(sandbox);
+                List<Long> before = pids(sandbox);
+                try (Child child = sandbox.borrow()) {
+                    assertThat(before).contains(child.pid());
+                    awaitSpare(sandbox);
+                    assertThat(pids(sandbox)).contains(child.pid()).hasSizeGreaterThan(1);
+                }
+            }
+        }
+    }
+
+    @Test
+    void spare_thatIdledLong_isReplaced() throws Exception {
+        SpareTimes quick = new SpareTimes(Duration.ofMillis(200), Duration.ofMillis(500), Duration.ofSeconds(1));
+        try (Sandbox sandbox = open(quick, 1, 1, Long.MAX_VALUE)) {
+            awaitSpare(sandbox);
+            List<Long> first = await().until(() -> pids(sandbox), pids -> pids.size() == 1); // it may just be replaced
+            await().atMost(SOON).until(() -> {
+                List<Long> now = pids(sandbox);
+                return now.size() == 1 && !now.equals(first) && sandbox.spares() == 1;
+            });
+        }
+    }
+
+    @Test
+    void spare_thatDied_isReplacedBeforeAnybodyAsks() throws Exception {
+        SpareTimes quick = new SpareTimes(Duration.ofMillis(200), Duration.ofHours(1), Duration.ofHours(1));
+        try (Sandbox sandbox = open(quick, 1, 1, Long.MAX_VALUE)) {
+            awaitSpare(sandbox);
+            long first = pids(sandbox).get(0);
+            ProcessHandle.of(first).orElseThrow().destroyForcibly();
+            await().atMost(SOON).until(() -> {
+                List<Long> now = pids(sandbox);
+                return now.size() == 1 && now.get(0) != first && sandbox.spares() == 1;
+            });
+        }
+    }
+
+    /** Its process was on its way, known to nobody, and stayed as long as the worker. */
+    @Test
+    void start_forSomebodyWhoIsInterrupted_leavesNoProcess() throws Exception {
+        try (Sandbox sandbox = open(SpareTimes.STANDARD, 1, 1, Long.MAX_VALUE)) {
+            awaitSpare(sandbox);
+            List<Long> before = pids(sandbox);
+            for (int i = 0; i < 5; i++) {
+                Thread.currentThread().interrupt();
+                assertThatThrownBy(sandbox::startApart).isInstanceOf(Exception.class);
+                assertThat(Thread.interrupted()).isTrue();
+            }
+            await().during(Duration.ofSeconds(1))
+                    .atMost(SOON)
+                    .until(() -> pids(sandbox).equals(before));
+        }
+    }
+
+    @Test
+    void child_thatRanIntoALimit_isNeverSeenAgain() throws Exception {
+        try (Sandbox sandbox = open(SpareTimes.STANDARD, 1, 1, Long.MAX_VALUE)) {
+            long poisoned;
+            try (Child child = sandbox.borrow()) {
+                poisoned = child.pid();
+                child.load(jar.sha256(), jar.bytes());
+                assertThatThrownBy(() -> child.run(Invoke.task(HostileTasks.class, "heapBomb")))
+                        .isInstanceOf(ChildDied.class);
+                assertThat(child.isAlive()).isFalse();
+            }
+            for (int i = 0; i < 3; i++) {
+                try (Child child = sandbox.borrow()) {
+                    assertThat(child.pid()).isNotEqualTo(poisoned);
+                    child.load(jar.sha256(), jar.bytes());
+                    assertThat(child.run(Invoke.task(HostileTasks.class, "served")))
+                            .isInstanceOf(TaskReply.Returned.class);
+                }
+            }
+        }
+    }
+
+    @Test
+    void memory_forOneChildOnly_hasOneAtATimeAndNoSpare() throws Exception {
+        long oneChild;
+        try (Sandbox sandbox = open(SpareTimes.STANDARD, 1, 1, Long.MAX_VALUE)) {
+            oneChild = sandbox.childBytes();
+        }
+        try (Sandbox sandbox = open(SpareTimes.STANDARD, 2, 5, oneChild * 3 / 2)) {
+            assertThat(sandbox.children()).isEqualTo(1);
+            assertThat(sandbox.spares()).isZero();
+            Child first = sandbox.borrow();
+            CompletableFuture<Child> second = CompletableFuture.supplyAsync(() -> borrowed(sandbox));
+            assertThat(pids(sandbox)).containsExactly(first.pid());
+            assertThat(second).isNotDone();
+            first.close();
+            try (Child child = second.get(SOON.toSeconds(), TimeUnit.SECONDS)) {
+                assertThat(pids(sandbox)).containsExactly(child.pid());
+            }
+        }
+    }
+
+    private static Child borrowed(Sandbox sandbox) {
+        try {
+            return sandbox.borrow();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void memory_tooLittleForAChild_refusesToStart() {
+        assertThatThrownBy(() -> open(SpareTimes.STANDARD, 1, 1, 64L << 20))
+                .isInstanceOf(SandboxUnavailable.class)
+                .hasMessageContaining("--memory");
+    }
+}
