@@ -48,7 +48,7 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.properties/>
     <forkCount>1C</forkCount>
-    <argLine>-XX:+UseSerialGC -XX:-UsePerfData ${test.compiler} ${test.properties}</argLine>
+    <argLine>-XX:+UseSerialGC -XX:-UsePerfData -XX:MetaspaceSize=64m ${test.compiler} ${test.properties}</argLine>
     <!-- libraries -->
     <axe-core.version>4.11.1</axe-core.version>
     <asm.version>9.11.1</asm.version>

@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
 import org.gridspace.testkit.Checkout;
+import org.gridspace.testkit.ShortLivedJvm;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.gridspace.worker.WorkerConfig;
@@ -103,10 +103,7 @@ class SecretsStayHomeIT {
 
     /** Runs the program as the owner whose secret is in that folder, and returns what its task has found. */
     private static String found(Path home, String... start) throws Exception {
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Dgridspace.home=" + home));
+        List<String> command = ShortLivedJvm.command("-Dgridspace.home=" + home);
         command.addAll(List.of(start));
         command.add("jini://" + tracker.address() + "/secrets");
         Path errors = Files.createTempFile(folder, "errors", "");

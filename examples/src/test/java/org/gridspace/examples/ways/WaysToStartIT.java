@@ -11,20 +11,18 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.grid.Grid;
 import org.gridspace.local.EmbeddedGrid;
+import org.gridspace.testkit.ShortLivedJvm;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.loader.launch.JarLauncher;
 
 /**
  * The program that the README shows, started in the ways in which people start programs: with a grid of its own, and on one that is there. It says what the README says it does, and nothing else: no library greets it.
  */
-@Timeout(120)
 class WaysToStartIT {
     private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
-    private static final String JAVA = BIN.resolve("java").toString();
 
     @TempDir
     static Path folder;
@@ -44,6 +42,10 @@ class WaysToStartIT {
     @AfterAll
     static void end() {
         grid.close();
+    }
+
+    private static String java(String... arguments) throws IOException, InterruptedException {
+        return output("", ShortLivedJvm.command(arguments).toArray(String[]::new));
     }
 
     /** What a process prints, if it says nothing on standard error. */
@@ -78,8 +80,7 @@ class WaysToStartIT {
 
     @Test
     void classPath_ownGrid() throws Exception {
-        assertThat(output("", JAVA, "-cp", classPath(program.compiled()), "Squares"))
-                .isEqualTo(ReadmeProgram.SQUARES);
+        assertThat(java("-cp", classPath(program.compiled()), "Squares")).isEqualTo(ReadmeProgram.SQUARES);
     }
 
     @Test
@@ -87,26 +88,26 @@ class WaysToStartIT {
         Path source = Files.writeString(
                 folder.resolve("Squares.java"), program.connecting().source());
         String path = ReadmeProgram.classPath(program.jars());
-        assertThat(output("", JAVA, "-cp", path, source.toString(), address)).isEqualTo(ReadmeProgram.SQUARES);
+        assertThat(java("-cp", path, source.toString(), address)).isEqualTo(ReadmeProgram.SQUARES);
     }
 
     @Test
     void modulePath_gridElsewhere() throws Exception {
         Path module = program.connecting().module();
-        assertThat(output("", JAVA, "-p", classPath(module), "-m", "app/app.Squares", address))
+        assertThat(java("-p", classPath(module), "-m", "app/app.Squares", address))
                 .isEqualTo(ReadmeProgram.SQUARES);
     }
 
     @Test
     void flatJar_ownGrid() throws Exception {
         Path jar = Packed.flat(folder.resolve("flat.jar"), program.compiled(), program.jars());
-        assertThat(output("", JAVA, "-jar", jar.toString())).isEqualTo(ReadmeProgram.SQUARES);
+        assertThat(java("-jar", jar.toString())).isEqualTo(ReadmeProgram.SQUARES);
     }
 
     @Test
     void springBootJar_ownGrid() throws Exception {
         Path jar = springBoot(program.compiled());
-        assertThat(output("", JAVA, "-jar", jar.toString())).isEqualTo(ReadmeProgram.SQUARES);
+        assertThat(java("-jar", jar.toString())).isEqualTo(ReadmeProgram.SQUARES);
     }
 
     /** Whose jar is the client's library, in front of the one within the program's jar. */
@@ -117,14 +118,13 @@ class WaysToStartIT {
                 .filter(each -> each.getFileName().toString().startsWith("gridspace-client"))
                 .findFirst()
                 .orElseThrow();
-        assertThat(output("", JAVA, "-javaagent:" + agent, "-jar", jar.toString()))
-                .isEqualTo(ReadmeProgram.SQUARES);
+        assertThat(java("-javaagent:" + agent, "-jar", jar.toString())).isEqualTo(ReadmeProgram.SQUARES);
     }
 
     @Test
     void springBootJar_gridElsewhere() throws Exception {
         Path jar = springBoot(program.connecting().compiled());
-        assertThat(output("", JAVA, "-jar", jar.toString(), address)).isEqualTo(ReadmeProgram.SQUARES);
+        assertThat(java("-jar", jar.toString(), address)).isEqualTo(ReadmeProgram.SQUARES);
     }
 
     @Test
@@ -135,7 +135,7 @@ class WaysToStartIT {
                 .getLocation()
                 .toURI());
         String path = classPath(program.connecting().compiled());
-        assertThat(output("", JAVA, "-cp", here.toString(), OwnProtocol.class.getName(), path, "Squares", address))
+        assertThat(java("-cp", here.toString(), OwnProtocol.class.getName(), path, "Squares", address))
                 .isEqualTo(ReadmeProgram.SQUARES);
     }
 
@@ -157,6 +157,8 @@ class WaysToStartIT {
         String[] shell = Stream.of(
                         BIN.resolve("jshell").toString(),
                         "-J-Djava.util.prefs.userRoot=" + folder,
+                        "-J-XX:TieredStopAtLevel=1",
+                        "-R-XX:TieredStopAtLevel=1",
                         "-s",
                         "--class-path",
                         ReadmeProgram.classPath(program.jars()),

@@ -28,6 +28,9 @@ public final class Compiling {
 
     private static List<String> options(Path directives) {
         return List.of(
-                "-XX:+UnlockDiagnosticVMOptions", "-XX:-DisplayVMOutput", "-XX:CompilerDirectivesFile=" + directives);
+                "-XX:MetaspaceSize=64m",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-DisplayVMOutput",
+                "-XX:CompilerDirectivesFile=" + directives);
     }
 }

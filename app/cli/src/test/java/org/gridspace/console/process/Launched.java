@@ -18,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.gridspace.testkit.ShortLivedJvm;
 
 /** A {@code gridspace} command in a process of its own, started as the launcher does. */
 final class Launched implements AutoCloseable {
@@ -130,8 +131,7 @@ final class Launched implements AutoCloseable {
         var command = new ArrayList<String>();
         // Whoever runs the tests in the background has them ignore SIGINT, which processes inherit.
         command.addAll(List.of("env", "--default-signal=INT"));
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
+        command.addAll(ShortLivedJvm.command());
         command.addAll(List.of("-XX:SharedArchiveFile=" + DIST.resolve("classes.jsa"), "-Xlog:disable"));
         if (Runtime.version().feature() >= 24) {
             command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));

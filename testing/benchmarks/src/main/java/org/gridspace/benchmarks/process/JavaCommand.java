@@ -29,6 +29,7 @@ public record JavaCommand(List<String> options, List<String> classPath) {
             "-XX:GuaranteedSafepointInterval=",
             "-XX:+UseTransparentHugePages",
             "-XX:TieredStopAtLevel=",
+            "-XX:CompileThresholdScaling=",
             "--sun-misc-unsafe-memory-access=",
             "--enable-native-access=",
             "-Xlog:");

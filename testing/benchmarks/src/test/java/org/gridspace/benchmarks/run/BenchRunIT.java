@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real processes, as little work as possible: what is measured here says nothing about speed. */
-class BenchRunTest {
+class BenchRunIT {
     private static final Scale TINY = new Scale(2, 20, List.of(100L), 20, 5, 20, 50, 5, 30);
     private static final Scale ONCE = new Scale(1, 20, List.of(100L), 20, 5, 20, 50, 5, 30);
 
