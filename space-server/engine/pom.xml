@@ -10,9 +10,6 @@
   <artifactId>gridspace-engine</artifactId>
   <description>The whole meaning of a space: its state machine, and the bytes of its commands and images</description>
 
-  <properties>
-    <test.compiler/> <!-- the model tests compute for long enough to need the optimizing compiler -->
-  </properties>
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>

@@ -3,6 +3,7 @@ package org.gridspace.graph;
 import java.lang.invoke.MethodType;
 import java.security.SecureRandom;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnNumbers {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
+
+    /** Where the JDK has its generators, such as {@code L64X128MixRandom}: Java 17 and 21 in the first package, later ones in the second. */
+    private static final Set<String> GENERATOR_PACKAGES = Set.of("jdk.random", "jdk.internal.random");
 
     private OwnNumbers() {}
 
@@ -35,7 +39,7 @@ public final class OwnNumbers {
         } else if (read instanceof SplittableRandom splittable) {
             return new SplittableRandom(seed(splittable.nextLong(), task));
         }
-        boolean isOfJdk = read.getClass().getPackageName().equals("jdk.random");
+        boolean isOfJdk = GENERATOR_PACKAGES.contains(read.getClass().getPackageName());
         return isOfJdk ? another(read.getClass(), seed(source.nextLong(), task)) : read;
     }
 
