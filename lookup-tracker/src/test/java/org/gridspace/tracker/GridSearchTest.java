@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
@@ -26,6 +27,9 @@ class GridSearchTest {
     /** Whoever isn't there is given up soon. */
     private static final WaitLimit PATIENT = new WaitLimit(LONG, SHORT, SHORT);
 
+    /** These tasks block, and the common pool may have a single thread. */
+    private static final Executor OWN_THREAD = task -> new Thread(task, "late").start();
+
     private static ServerSocket listener() throws IOException {
         return new ServerSocket(0, 10, InetAddress.getByName(GridNetwork.LOOPBACK));
     }
@@ -40,17 +44,18 @@ class GridSearchTest {
                 () -> {
                     try (Socket client = from.accept();
                             Socket tracker = new Socket(to.host(), to.port())) {
-                        var question = CompletableFuture.runAsync(() -> copy(client, tracker));
+                        var question = CompletableFuture.runAsync(() -> copy(client, tracker), OWN_THREAD);
                         CompletableFuture.runAsync(
                                         () -> copy(tracker, client),
-                                        CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS))
+                                        CompletableFuture.delayedExecutor(
+                                                delay.toMillis(), TimeUnit.MILLISECONDS, OWN_THREAD))
                                 .join();
                         question.join();
                     } catch (IOException e) {
                         throw new AssertionError(e);
                     }
                 },
-                task -> new Thread(task, "late").start());
+                OWN_THREAD);
     }
 
     private static void copy(Socket from, Socket to) {

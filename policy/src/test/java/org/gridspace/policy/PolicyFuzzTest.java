@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.gridspace.testkit.NeedsSecurityManager;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -169,6 +170,7 @@ class PolicyFuzzTest {
 
     @ParameterizedTest
     @ValueSource(longs = {6, 7})
+    @NeedsSecurityManager
     void read_whatIsAccepted_meansTheSameToTheJdk(long seed) throws Exception {
         Random random = new Random(seed);
         int compared = 0;

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.testkit.NeedsSecurityManager;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ class RuntimeImageTest {
     }
 
     @Test
+    @NeedsSecurityManager
     void roundTrips_underASecurityManagerThatTrustsTheLibraryOnly_work() throws Exception {
         Path policy = Files.writeString(directory.resolve("codec.policy"), """
                 grant codeBase "%s" {

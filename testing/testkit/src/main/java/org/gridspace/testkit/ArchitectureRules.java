@@ -22,6 +22,7 @@ public abstract class ArchitectureRules {
         static final JavaClasses CLASSES = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .withImportOption(location -> !location.contains("/shaded/") && !location.contains("gridspace-river"))
+                .withImportOption(location -> !location.contains("org/gridspace/testkit/"))
                 .importPackages("org.gridspace");
     }
 

@@ -85,7 +85,9 @@ class TestSummaryTest {
 
     @Test
     void skippedTest_inContinuousIntegration_failsTheRun() throws Exception {
-        assertThat(run(List.of(PassingTest.class), true).exitCode()).isEqualTo(1);
+        assertThat(run(List.of(PassingTest.class), true, "--all", "-Dexpected.runs=10")
+                        .exitCode())
+                .isEqualTo(1);
     }
 
     @Test

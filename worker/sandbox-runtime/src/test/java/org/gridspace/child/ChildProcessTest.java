@@ -18,6 +18,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.child.protocol.ChildSettings;
+import org.gridspace.child.protocol.ChildSettings.Guard;
 import org.gridspace.child.protocol.Frame;
 import org.gridspace.child.protocol.FrameInput;
 import org.gridspace.child.protocol.FrameOutput;
@@ -45,13 +46,21 @@ class ChildProcessTest {
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         SandboxImage image = SandboxImage.find(folder, false);
-        child = new ProcessBuilder(image.java().toString(), "-cp", image.classPath(), ChildMain.class.getName())
+        child = new ProcessBuilder(
+                        image.java().toString(),
+                        "-Djava.security.manager=" + (image.hasSecurityManager() ? "allow" : "disallow"),
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-Dsun.misc.unsafe.memory.access=allow",
+                        "-cp",
+                        image.classPath(),
+                        ChildMain.class.getName())
                 .directory(image.home().toFile())
                 .start();
         out = new FrameOutput(child.getOutputStream());
         in = new FrameInput(new BufferedInputStream(child.getInputStream()));
         printed = new BufferedReader(new InputStreamReader(child.getErrorStream(), StandardCharsets.UTF_8));
-        new ChildSettings(1_000, 1_000, 5, 10, List.of()).write(out).send();
+        Guard guard = image.hasSecurityManager() ? Guard.ALL : Guard.NONE;
+        new ChildSettings(1_000, 1_000, 5, 10, guard, List.of()).write(out).send();
         assertThat(in.next(100).type()).isEqualTo(FrameType.READY);
     }
 

@@ -43,6 +43,7 @@ class WorkingDirectoryTest {
         Path file = Files.writeString(there.resolve("näme.txt"), "found");
         var builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
                 "-Dfile.encoding=UTF-8",
                 "-Dsun.jnu.encoding=UTF-8",
                 "-Djava.io.tmpdir=" + temp,

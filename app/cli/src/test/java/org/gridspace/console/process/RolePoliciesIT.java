@@ -11,6 +11,7 @@ import java.util.stream.LongStream;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
+import org.gridspace.testkit.NeedsSecurityManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tracker, space and worker, each under a security manager with the policy of its role, started by the launcher. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@NeedsSecurityManager
 class RolePoliciesIT {
     private Path folder;
     private Unpacked unpacked;

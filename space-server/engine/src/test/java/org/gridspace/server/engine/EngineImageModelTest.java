@@ -17,6 +17,7 @@ import org.gridspace.server.engine.command.PlainCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.CollidingHash;
 import org.gridspace.server.engine.entries.FieldHash;
+import org.gridspace.testkit.Tier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EngineImageModelTest {
     private static final long FIRST_SEED = Long.getLong("gridspace.model.seed", 20_260_101L);
     private static final int STEPS = Integer.getInteger("gridspace.image.steps", 4_000);
-    private static final int RUNS = 8; // in each block
+    private static final int RUNS = Tier.runs(8); // in each block
     private static final EngineLimits TIGHT = new EngineLimits(50, 3, 5, 6, 4, 3, 1_300, 12, 400, 4, 300, 3, 300);
 
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {

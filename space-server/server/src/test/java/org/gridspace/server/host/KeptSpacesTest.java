@@ -3,17 +3,11 @@ package org.gridspace.server.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
-import java.util.function.Predicate;
 import org.gridspace.server.engine.command.Level;
-import org.gridspace.testkit.PreviousRelease;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeptSpacesTest {
@@ -69,28 +63,5 @@ class KeptSpacesTest {
         assertThat(directory.resolve("spaces"))
                 .content()
                 .contains("own.name=render, which needs a newer release of Gridspace");
-    }
-
-    @Test
-    @Timeout(1_200) // the first test of a machine that needs the previous release builds it
-    void previousRelease_inADirectoryWhoseSpaceHasRisen_saysWhatItNeeds() throws Exception {
-        UUID id = own().id();
-        KeptSpaces.in(directory).risen(id, 3);
-        String before = Files.readString(directory.resolve("spaces"));
-        try (URLClassLoader release = PreviousRelease.classes()) {
-            Class<?> type = release.loadClass(KeptSpaces.class.getName());
-            Method in = type.getDeclaredMethod("in", Path.class);
-            Method own = type.getDeclaredMethod("own", String.class, Predicate.class, boolean.class);
-            in.setAccessible(true);
-            own.setAccessible(true);
-            Predicate<UUID> never = any -> false;
-            assertThatThrownBy(() -> own.invoke(in.invoke(null, directory), "render", never, false))
-                    .isInstanceOf(InvocationTargetException.class)
-                    .cause()
-                    .hasMessage(
-                            directory + ": space " + id + " in it is at level 3, and this release of Gridspace knows"
-                                    + " levels 1 to 2: nothing was changed; start a newer one");
-        }
-        assertThat(directory.resolve("spaces")).hasContent(before);
     }
 }

@@ -16,6 +16,7 @@ import net.jini.core.lease.Lease;
 import net.jini.space.JavaSpace05;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.testkit.NeedsSecurityManager;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,7 @@ class StrangerIT {
 
     /** The proxy comes from the space's own HTTP server; that takes a security manager, as it always has. */
     @Test
+    @NeedsSecurityManager
     void stranger_noJarOfOursButASecurityManager_downloadsTheProxy() throws Exception {
         Path policy =
                 Files.writeString(temp.resolve("all.policy"), "grant { permission java.security.AllPermission; };");

@@ -11,13 +11,15 @@ import java.security.ProtectionDomain;
 import java.security.URIParameter;
 import java.security.cert.Certificate;
 import org.gridspace.testkit.Checkout;
+import org.gridspace.testkit.NeedsSecurityManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code space.policy} as the JDK reads it. */
-@SuppressWarnings({"deprecation", "removal"}) // security managers are, and still supported on Java 17
+@SuppressWarnings({"deprecation", "removal"}) // security managers are, and still supported up to Java 23
 class SpacePolicyTest {
     @Test
+    @NeedsSecurityManager
     void policy_hostWithoutData_mayKeepPiecesInATemporaryFolder(@TempDir Path home) throws Exception {
         System.setProperty("gridspace.home", home.toString());
         Policy policy = Policy.getInstance(

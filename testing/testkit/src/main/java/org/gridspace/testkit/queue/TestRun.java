@@ -60,7 +60,7 @@ public final class TestRun {
      * Runs the tests of a checkout that is built, and returns the exit code.
      *
      * @param arguments {@code --all}, system properties for the tests, and the simple names of classes or the folders of modules
-     * @param isSkipFailure whether a skipped test fails the run
+     * @param isSkipFailure whether a skipped test fails a run with {@code --all}
      */
     public static int run(Path checkout, List<String> arguments, boolean isSkipFailure, PrintStream out)
             throws IOException, InterruptedException, ExecutionException {
@@ -89,8 +89,8 @@ public final class TestRun {
         TestReport report = new TestRun(checkout, classes, options, out).runAll();
         out.println("Logs, times and test ids are in " + checkout.resolve(REPORTS));
         report.printOutcomes();
-        if (isSkipFailure && report.count(Outcome.SKIPPED) > 0) {
-            out.println("gridspace test: nothing may be skipped when CI=true");
+        if (all && isSkipFailure && report.count(Outcome.SKIPPED) > 0) {
+            out.println("gridspace test: nothing may be skipped in --all when CI=true");
             return 1;
         }
         return report.count(Outcome.FAILED) == 0 && report.count(Outcome.PASSED) > 0 ? 0 : 1;

@@ -4,6 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
+import org.gridspace.child.image.SandboxImage;
+import org.gridspace.child.protocol.ChildSettings.Guard;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.SandboxProfile;
 import org.junit.jupiter.api.Assumptions;
@@ -42,6 +44,10 @@ final class SandboxRule implements AutoCloseable {
     /** The sandbox of that level; where bubblewrap is not installed, tests of the levels that need it are skipped. */
     synchronized Sandbox at(SandboxLevel level) throws Exception {
         Assumptions.assumeTrue(!level.isolated() || hasBubblewrap(), "bubblewrap is not installed");
+        Assumptions.assumeTrue(
+                level.guard(profile()) == Guard.NONE
+                        || SandboxImage.hasSecurityManager(Runtime.version().feature()),
+                "Java 24 and later have no security manager");
         Sandbox sandbox = open.get(level);
         if (sandbox == null) {
             sandbox = Sandbox.open(profile(), level, 2);
