@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnNumbers {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
-    /** Where the JDK has its generators, such as {@code L64X128MixRandom}: Java 17 and 21 in the first package, later ones in the second. */
+    /** The packages of the JDK's generators, such as {@code L64X128MixRandom}: Java 17 has the first, and Java 25 the second. */
     private static final Set<String> GENERATOR_PACKAGES = Set.of("jdk.random", "jdk.internal.random");
 
     private OwnNumbers() {}

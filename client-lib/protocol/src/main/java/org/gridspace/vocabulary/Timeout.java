@@ -5,20 +5,20 @@ import java.util.concurrent.TimeUnit;
 
 /** The long timeouts of a process. The system property {@code gridspace.timeout.NAME} sets one in milliseconds, for whatever starts afterwards. */
 public enum Timeout {
-    /** How long a space keeps the session of a silent client, and how long a client tries to reconnect. */
+    /** The time for which a space keeps the session of a silent client, and for which a client tries to reconnect. */
     SESSION_LEASE(30_000),
-    /** How long a tracker lists a member that no longer renews its registration. */
+    /** The time for which a tracker lists a member that no longer renews its registration. */
     REGISTRATION_LEASE(30_000),
-    /** How long a master's requests may fail before it gives its space up. */
+    /** The time for which a master's requests may fail before it gives its space up. */
     SPACE_OUTAGE(10_000),
-    /** How long a master waits before it warns that the grid has no workers. */
+    /** The time for which a master waits before it warns that the grid has no workers. */
     WORKER_WAIT(10_000),
-    /** How long a sandboxed process may leave a ping unanswered before its worker stops it. */
+    /** The time for which a sandboxed process may leave a ping unanswered before its worker stops it. */
     SANDBOX_SILENCE(25_000),
-    /** How long a node waits before it retries a service that could not start. */
+    /** The time for which a node waits before it retries a service that could not start. */
     NODE_RETRY(30_000);
 
-    /** What the names of all these properties begin with. */
+    /** The prefix of all these properties. */
     public static final String PREFIX = "gridspace.timeout.";
 
     private static final long LEAST_MILLIS = 100;

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.gridspace.entry.EntryType;
+import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.PlainCommand;
@@ -67,12 +68,23 @@ class PreviousReleaseIT {
         }
 
         void apply(Command command, long moment) {
-            List<String> said = previous.apply(CommandCodec.encode(command, present.level()), moment);
+            List<String> said = previous.apply(encode(command), moment);
             assertThat(Witness.apply(present, command, moment))
                     .as("%s, command %d: %s", name, commands, command)
                     .isEqualTo(said);
             if (++commands % BETWEEN_IMAGES == 0) {
                 compareImages();
+            }
+        }
+
+        /** Some random requests are invalid on purpose. No wire message can hold these, so they go in the form of level 2. */
+        private byte[] encode(Command command) {
+            try {
+                byte[] bytes = CommandCodec.encode(command, present.level());
+                CommandCodec.decode(bytes);
+                return bytes;
+            } catch (IllegalArgumentException | MalformedBytesException noMessage) {
+                return CommandCodec.encode(command, 2);
             }
         }
 

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What came of running a test class. Immutable.
+ * The outcomes and times of a test class. Immutable.
  *
  * @param tests one for each test, and one for each container that failed or was skipped as a whole
  * @param processorTime that of the test JVM and its child processes, as {@link ProcessorTime} measures it
  */
 public record ClassResult(List<Test> tests, Duration wallTime, Duration processorTime) implements Serializable {
-    /** How a test ended. */
+    /** The outcome of a test. */
     public enum Outcome {
         PASSED,
         FAILED,
