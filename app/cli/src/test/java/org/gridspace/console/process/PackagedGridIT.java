@@ -12,6 +12,7 @@ import java.util.List;
 import org.gridspace.testkit.Checkout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three machines, one behind a router, each with the Debian package and files of its own. The nodes are started as root would without systemd. */
@@ -88,6 +89,7 @@ class PackagedGridIT {
     }
 
     @Test
+    @Timeout(1_200) // three nodes and four jobs, beside other tests
     void machines_byAPackageAndAJoin_runEachOthersJobsAlsoWithoutTheTracker() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can make machines");
         String deb = pack();
@@ -124,6 +126,11 @@ class PackagedGridIT {
         await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(5))
                 .until(() -> run(first, "gridspace peers").contains(" 10.0.0.7:"));
+        // Nobody can call the node behind the router, so it must learn the new address while the tracker lives.
+        String remembered = "grep -rhs 10.0.0.7 /var/lib/gridspace/peers || true";
+        await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> run(behind, remembered).contains("10.0.0.7"));
 
         tracker.kill();
         home.signal("TERM");
