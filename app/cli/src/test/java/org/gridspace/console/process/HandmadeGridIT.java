@@ -25,10 +25,12 @@ import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A grid of separate processes, started with the commands that users type, and a master program that uses it. */
+@Tag("alone") // services must stop within their own limit of 4 s
 class HandmadeGridIT {
     private static final int TASKS = 60;
     private static final long ROUNDS = 30_000_000;

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Set;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.row.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real processes, as little work as possible: what is measured here says nothing about speed. */
+@Tag("alone") // its many processes starve the tests beside it
 class BenchRunIT {
     private static final Scale TINY = new Scale(2, 20, List.of(100L), 20, 5, 20, 50, 5, 30);
     private static final Scale ONCE = new Scale(1, 20, List.of(100L), 20, 5, 20, 50, 5, 30);
