@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
@@ -127,13 +128,13 @@ class EngineModelTest {
                 var effects = new ArrayList<Effect>();
                 results[1] = engine.apply(command, moment, receiver(completed, happened, effects));
                 same("outcome", results[0], results[1]);
-                require(effects.equals(toDo), "to do " + effects + ", not " + toDo);
+                require(effects.equals(toDo), () -> "to do " + effects + ", not " + toDo);
                 same(events, happened);
                 if (!expected.isEmpty() || !completed.isEmpty()) {
                     same(expected, completed);
                 }
                 long deadline = engine.nextDeadlineMillis();
-                require(deadline == reference.nextDeadlineMillis(), "next deadline " + deadline);
+                require(deadline == reference.nextDeadlineMillis(), () -> "next deadline " + deadline);
             });
         }
 
@@ -142,7 +143,7 @@ class EngineModelTest {
             return new Completions() {
                 @Override
                 public void completed(Command.Origin request, Outcome outcome) {
-                    require(completed.put(request, outcome) == null, "completed twice: " + request);
+                    require(completed.put(request, outcome) == null, () -> "completed twice: " + request);
                 }
 
                 @Override
@@ -162,11 +163,11 @@ class EngineModelTest {
             for (int i = 0; same && i < expected.size(); i++) {
                 same = Show.same(expected.get(i), happened.get(i));
             }
-            require(same, "happened " + Show.of(happened) + ", not " + Show.of(expected));
+            require(same, () -> "happened " + Show.of(happened) + ", not " + Show.of(expected));
         }
 
         private static void same(Map<Command.Origin, Outcome> expected, Map<Command.Origin, Outcome> completed) {
-            require(expected.keySet().equals(completed.keySet()), "completed " + completed.keySet());
+            require(expected.keySet().equals(completed.keySet()), () -> "completed " + completed.keySet());
             expected.forEach((request, outcome) -> same("completion of " + request, outcome, completed.get(request)));
         }
 
@@ -186,12 +187,13 @@ class EngineModelTest {
         }
 
         private static void same(String what, Outcome expected, Outcome actual) {
-            require(Show.same(expected, actual), what + " is " + Show.of(actual) + ", not " + Show.of(expected));
+            require(Show.same(expected, actual), () -> what + " is " + Show.of(actual) + ", not " + Show.of(expected));
         }
 
-        private static void require(boolean condition, String message) {
+        /** The message is built only for a failure, because printing an outcome costs more than computing it. */
+        private static void require(boolean condition, Supplier<String> message) {
             if (!condition) {
-                throw new AssertionError(message);
+                throw new AssertionError(message.get());
             }
         }
     }
