@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.ObjectOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -46,22 +48,27 @@ class ChildProcessTest {
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         SandboxImage image = SandboxImage.find(folder, false);
-        child = new ProcessBuilder(
-                        image.java().toString(),
-                        "-Djava.security.manager=" + (image.hasSecurityManager() ? "allow" : "disallow"),
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-Dsun.misc.unsafe.memory.access=allow",
-                        "-cp",
-                        image.classPath(),
-                        ChildMain.class.getName())
-                .directory(image.home().toFile())
-                .start();
+        child = command(image).start();
         out = new FrameOutput(child.getOutputStream());
         in = new FrameInput(new BufferedInputStream(child.getInputStream()));
         printed = new BufferedReader(new InputStreamReader(child.getErrorStream(), StandardCharsets.UTF_8));
-        Guard guard = image.hasSecurityManager() ? Guard.ALL : Guard.NONE;
-        new ChildSettings(1_000, 1_000, 5, 10, guard, List.of()).write(out).send();
+        settings(image).write(out).send();
         assertThat(in.next(100).type()).isEqualTo(FrameType.READY);
+    }
+
+    private static ProcessBuilder command(SandboxImage image, String... jvmOptions) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                image.java().toString(),
+                "-Djava.security.manager=" + (image.hasSecurityManager() ? "allow" : "disallow"),
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dsun.misc.unsafe.memory.access=allow"));
+        command.addAll(List.of(jvmOptions));
+        command.addAll(List.of("-cp", image.classPath(), ChildMain.class.getName()));
+        return new ProcessBuilder(command).directory(image.home().toFile());
+    }
+
+    private static ChildSettings settings(SandboxImage image) throws IOException {
+        return new ChildSettings(1_000, 1_000, 5, 10, image.hasSecurityManager() ? Guard.ALL : Guard.NONE, List.of());
     }
 
     @AfterEach
@@ -159,19 +166,11 @@ class ChildProcessTest {
     void freshChild_always_hasLoadedNothingOfTheCodec(@TempDir Path folder) throws Exception {
         SandboxImage image = SandboxImage.find(folder, false);
         Path log = folder.resolve("loaded");
-        Process fresh = new ProcessBuilder(
-                        image.java().toString(),
-                        "-Xlog:class+load:file=" + log,
-                        "-cp",
-                        image.classPath(),
-                        ChildMain.class.getName())
-                .directory(image.home().toFile())
+        Process fresh = command(image, "-Xlog:class+load:file=" + log)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            new ChildSettings(1_000, 1_000, 5, 10, List.of())
-                    .write(new FrameOutput(fresh.getOutputStream()))
-                    .send();
+            settings(image).write(new FrameOutput(fresh.getOutputStream())).send();
             assertThat(new FrameInput(new BufferedInputStream(fresh.getInputStream()))
                             .next(100)
                             .type())
