@@ -82,6 +82,8 @@ public final class OrdinaryUser {
                 Files.createDirectories(copy);
             } else {
                 Files.copy(file, copy);
+                // The JVM ignores a class archive if the time of one of its jars has changed.
+                Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file));
             }
             Set<PosixFilePermission> rights = EnumSet.copyOf(Files.getPosixFilePermissions(copy));
             rights.add(PosixFilePermission.OTHERS_READ);
