@@ -10,7 +10,9 @@ import org.gridspace.worker.sandbox.Child;
 /** Trivial tasks one after the other through each of {@code children} warm children, for {@code millis}. */
 final class SandboxTasks implements Work {
     private static final int NUMBER = 21;
-    private static final long WARM_MILLIS = 3_000;
+
+    /** How many times as long as a measurement new children are warmed up. */
+    private static final int WARM_TURNS = 8;
 
     private final Sandboxed sandboxed;
     private List<Child> warm = List.of();
@@ -35,7 +37,7 @@ final class SandboxTasks implements Work {
             };
         };
         if (cold) {
-            Loops.run(count, WARM_MILLIS, maker);
+            Loops.run(count, WARM_TURNS * order.get("millis"), maker);
             warm = children;
         }
         Loops loops = Loops.run(count, order.get("millis"), maker);

@@ -22,11 +22,10 @@ import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.Request;
 
 /**
- * Main class of a host process. Arguments: its folder; how many logs it founds; and who keeps them, too: identity and address of each.
- * It says its own when all is set up and its code is warm, and ends with its standard input.
+ * Main class of a host process. Arguments: its folder; how many logs it founds; how many writes warm it up; and who keeps the logs, too: identity and
+ * address of each. It says its own when all is set up and its code is warm, and ends with its standard input.
  */
 public final class LogHost {
-    private static final int WARM_UP = 2_000;
     private static final int FIELD_BYTES = 200;
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
@@ -47,13 +46,13 @@ public final class LogHost {
         Supervised.endWithInput(out);
         var own = new LogHost(Path.of(args[0]));
         List<HostPeer> others = new ArrayList<>();
-        for (int i = 2; i < args.length; i += 2) {
+        for (int i = 3; i < args.length; i += 2) {
             others.add(new HostPeer(args[i], args[i + 1], "127.0.0.1:1"));
         }
         for (int i = 0; i < Integer.parseInt(args[1]); i++) {
             RatisLog log = own.create(others);
             if (i == 0) {
-                own.warmUp(log);
+                own.warmUp(log, Integer.parseInt(args[2]));
             }
         }
         out.println("@ready " + own.host.id() + " " + own.host.address());
@@ -70,20 +69,19 @@ public final class LogHost {
         return log;
     }
 
-    private void warmUp(RatisLog log) throws InterruptedException {
-        var applied = new CountDownLatch(WARM_UP);
-        thread.execute(() -> write(log, applied));
+    private void warmUp(RatisLog log, int writes) throws InterruptedException {
+        var applied = new CountDownLatch(writes);
+        thread.execute(() -> write(log, 1, applied));
         applied.await();
     }
 
     /** One after the other. */
-    private static void write(RatisLog log, CountDownLatch left) {
-        long number = WARM_UP - left.getCount() + 1;
+    private static void write(RatisLog log, long number, CountDownLatch left) {
         var entry = new NewEntry(1, new byte[FIELD_BYTES], Long.MAX_VALUE);
         log.submit(new Command.Origin(1, number).asks(n -> new Request.Write(n, 0, entry)), number, (outcome, now) -> {
             left.countDown();
             if (left.getCount() > 0) {
-                write(log, left);
+                write(log, number + 1, left);
             }
         });
     }

@@ -19,11 +19,15 @@ public final class LogHosts implements AutoCloseable {
     private final TemporaryFolder folder = TemporaryFolder.create("gridspace-bench-logs");
     private final List<Child> hosts = new ArrayList<>();
 
-    private LogHosts() throws IOException {}
+    private final int warmUpWrites;
 
-    /** Starts them, and waits until all logs are led and kept three times. */
-    public static LogHosts start(int logs) throws IOException, InterruptedException {
-        var started = new LogHosts();
+    private LogHosts(int warmUpWrites) throws IOException {
+        this.warmUpWrites = warmUpWrites;
+    }
+
+    /** Starts them, and waits until all logs are led and kept three times, and the first has applied that many writes. */
+    public static LogHosts start(int logs, int warmUpWrites) throws IOException, InterruptedException {
+        var started = new LogHosts(warmUpWrites);
         try {
             List<String> followers = new ArrayList<>();
             for (int i = 0; i < FOLLOWERS; i++) {
@@ -41,6 +45,7 @@ public final class LogHosts implements AutoCloseable {
         List<String> arguments = new ArrayList<>();
         arguments.add(folder.path().resolve(String.valueOf(hosts.size())).toString());
         arguments.add(String.valueOf(logs));
+        arguments.add(String.valueOf(warmUpWrites));
         arguments.addAll(followers);
         Child host = Child.start(
                 "host of " + logs + " logs", JavaCommand.own().run(LogHost.class, arguments.toArray(String[]::new)));

@@ -57,8 +57,8 @@ final class IdleRow implements Row {
         arena.endKept();
         Map<PeerName, Integer> logs = arena.prepare(FURTHER, List.of(PeerName.GRIDSPACE), peer -> MANY);
         arena.competeCold(FURTHER, Arena.bouts(logs, many -> {
-            try (LogHosts one = LogHosts.start(1);
-                    LogHosts more = LogHosts.start(1 + many)) {
+            try (LogHosts one = LogHosts.start(1, scale.warmUpWrites());
+                    LogHosts more = LogHosts.start(1 + many, scale.warmUpWrites())) {
                 double alone = percent(scale, one::leaderTime);
                 return Map.of(Figure.CORE, (percent(scale, more::leaderTime) - alone) / many);
             }

@@ -76,6 +76,11 @@ public record Scale(
         return millis < TimeUnit.SECONDS.toMillis(1) ? 0 : MOST_WARMING_ROUNDS * TURNS;
     }
 
+    /** How many writes a log applies before it is left idle: one for each millisecond of a measurement. */
+    int warmUpWrites() {
+        return Math.toIntExact(millis);
+    }
+
     /** How long a turn lasts, where it is bounded by time. */
     long turnMillis() {
         return Math.max(1, millis / TURNS);
