@@ -23,8 +23,9 @@ import java.util.stream.StreamSupport;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,19 +36,34 @@ class HandmadeGridIT {
     private static final int TASKS = 60;
     private static final long ROUNDS = 30_000_000;
 
+    /** For the tests that leave all services running. */
+    private static HandmadeGrid shared;
+
     @TempDir
     Path folder;
 
-    private HandmadeGrid grid;
+    private HandmadeGrid grid = shared;
 
-    @BeforeEach
-    void start() throws Exception {
+    @BeforeAll
+    static void startShared(@TempDir Path sharedFolder) throws Exception {
+        shared = new HandmadeGrid(sharedFolder, 2);
+    }
+
+    @AfterAll
+    static void stopShared() {
+        shared.close();
+    }
+
+    /** For a test that ends services. */
+    private void useOwnGrid() throws Exception {
         grid = new HandmadeGrid(folder, 2);
     }
 
     @AfterEach
-    void stop() {
-        grid.close();
+    void stopOwnGrid() {
+        if (grid != shared) {
+            grid.close();
+        }
     }
 
     @Test
@@ -73,6 +89,7 @@ class HandmadeGridIT {
 
     @Test
     void job_trackerKilledAndBack_finishesAndMembersAreRegisteredAgain() throws Exception {
+        useOwnGrid();
         try (Grid master = Grid.connect(grid.uri());
                 GridExecutor pool = master.executor("spin")) {
             List<GridFuture<Long>> futures = submit(pool);
@@ -92,6 +109,7 @@ class HandmadeGridIT {
 
     @Test
     void job_workerKilled_finishesWithTheSameResult() throws Exception {
+        useOwnGrid();
         try (Grid master = Grid.connect(grid.uri());
                 GridExecutor pool = master.executor("spin")) {
             List<GridFuture<Long>> futures = submit(pool);
@@ -109,6 +127,7 @@ class HandmadeGridIT {
 
     @Test
     void sigterm_ofEveryService_endsItCleanlyWithinFiveSeconds() throws Exception {
+        useOwnGrid();
         var services = new ArrayList<>(grid.workers());
         services.add(grid.space());
         services.add(grid.tracker());
@@ -123,6 +142,7 @@ class HandmadeGridIT {
 
     @Test
     void sigint_ofAWorker_endsWith130() throws Exception {
+        useOwnGrid();
         Launched worker = grid.workers().get(0);
         worker.signal("INT");
         assertThat(worker.awaitExit(Duration.ofSeconds(5))).isEqualTo(130);
