@@ -56,6 +56,7 @@ public final class ForkMain {
     @SuppressWarnings("checkstyle:IllegalCatch")
     public static void main(String[] arguments) {
         var fork = new ForkMain(Path.of(arguments[1]));
+        ProcessHandle.current().parent().ifPresent(queue -> queue.onExit().thenRun(ForkMain::abandon));
         int exitCode = 0;
         try (SocketChannel queue = SocketChannel.open(UnixDomainSocketAddress.of(arguments[0]))) {
             var requests = new DataInputStream(Channels.newInputStream(queue));
@@ -72,6 +73,12 @@ public final class ForkMain {
             exitCode = 1;
         }
         System.exit(exitCode); // tests may have left threads behind
+    }
+
+    /** The queue was killed while a class was running: ends what the class has started, and this JVM. */
+    private static void abandon() {
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        Runtime.getRuntime().halt(1);
     }
 
     private ClassResult run(String className) throws IOException {
