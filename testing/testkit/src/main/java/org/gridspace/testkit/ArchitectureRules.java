@@ -1,5 +1,6 @@
 package org.gridspace.testkit;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -35,7 +36,11 @@ public abstract class ArchitectureRules {
     protected JavaClasses classesInQuestion() {
         JavaClasses its = own;
         if (its == null) {
-            its = new ClassFileImporter().importPath(Path.of("target", "classes"));
+            its = ArchConfiguration.withThreadLocalScope(configuration -> {
+                // The common rules need only the names of other modules' and libraries' classes.
+                configuration.setResolveMissingDependenciesFromClassPath(false);
+                return new ClassFileImporter().importPath(Path.of("target", "classes"));
+            });
             own = its;
         }
         return its;
