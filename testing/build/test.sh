@@ -65,21 +65,42 @@ install_packages() {
     echo "Could not install$missing. Tests that need them fail or are skipped."
 }
 
+logs=testing/testkit/target
+
+# failed WHAT LOG
+failed() {
+  grep -E '^\[(ERROR|WARN)\]' "$2" | head -n 60 >&2
+  echo "gridspace test: $1 failed, so no test has run; all of its output is in $PWD/$2" >&2
+  exit 1
+}
+
+compile() { mvn -B -ntp -T 2 -DskipTests -Ptest-queue "$@" > "$logs/build.log" 2>&1; }
+
+check_style() {
+  mvn -B -ntp -fae "$@" com.diffplug.spotless:spotless-maven-plugin:check org.apache.maven.plugins:maven-checkstyle-plugin:check \
+    > "$logs/style.log" 2>&1
+}
+
+# The modules form a chain, so a build leaves a processor idle. A second Maven checks format and style on it. It stays offline,
+# because two Mavens must not download at once; if it fails, it is run again afterwards.
+build_with_linters() {
+  echo "Building Gridspace and its tests, with all linters …"
+  check_style --offline &
+  style=$!
+  built=yes
+  compile -Dspotless.check.skip -Dcheckstyle.skip verify || built=''
+  wait "$style" || check_style || failed "the check of format and style" "$logs/style.log"
+  [ -n "$built" ]
+}
+
+build_quickly() {
+  echo "Building Gridspace and its tests …"
+  compile -Dquick package
+}
+
 build() {
-  if [ -n "$all" ]; then
-    echo "Building Gridspace and its tests, with all linters …"
-    set -- verify
-  else
-    echo "Building Gridspace and its tests …"
-    set -- -Dquick package
-  fi
-  log=testing/testkit/target/build.log
-  mkdir -p "$(dirname "$log")"
-  mvn -B -ntp -T 2 -DskipTests -Ptest-queue "$@" > "$log" 2>&1 || {
-    grep -E '^\[(ERROR|WARN)\]' "$log" | head -n 60 >&2
-    echo "gridspace test: the build failed, so no test has run; all of its output is in $PWD/$log" >&2
-    exit 1
-  }
+  mkdir -p "$logs"
+  if [ -n "$all" ]; then build_with_linters; else build_quickly; fi || failed "the build" "$logs/build.log"
   touch app/cli/target/dist/.stamp # the launcher need not build again
 }
 
