@@ -121,8 +121,11 @@ final class LookupService implements EmbeddedRegistrar.Administered {
         entries.put(
                 REGGIE + "serverExporter",
                 JeriExport.on(config.host(), "notify"::equals, LookupService::requireAllowed));
-        entries.put(REGGIE + "listenerPreparer", (ProxyPreparer) LookupService::guarded);
-        entries.put(REGGIE + "recoveredListenerPreparer", (ProxyPreparer) LookupService::guarded);
+        // Only one method reference: Java 17 crashes while it archives two equal ones of an interface that is compiled
+        // for Java 5.
+        ProxyPreparer guarding = LookupService::guarded;
+        entries.put(REGGIE + "listenerPreparer", guarding);
+        entries.put(REGGIE + "recoveredListenerPreparer", guarding);
         entries.put(REGGIE + "serverSocketFactory", sockets.incoming());
         entries.put(REGGIE + "socketFactory", sockets.outgoing());
         entries.put(REGGIE + "initialUnicastDiscoveryPort", sockets.port());

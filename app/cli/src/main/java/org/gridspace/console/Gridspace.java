@@ -88,12 +88,7 @@ public final class Gridspace implements Runnable {
 
     /** Runs the command that {@code args} name and ends the process with its exit code. */
     public static void main(String[] args) {
-        if (System.getProperty(JUL_MANAGER) == null) {
-            System.setProperty(JUL_MANAGER, "org.apache.logging.log4j.jul.LogManager");
-        }
-        if (System.getProperty(LEAK_DETECTION) == null) {
-            System.setProperty(LEAK_DETECTION, "disabled");
-        }
+        configureLibraries();
         if (System.getProperty(CLIENT_NAME) == null && args.length > 0) {
             System.setProperty(CLIENT_NAME, "gridspace-" + args[0]);
         }
@@ -104,6 +99,16 @@ public final class Gridspace implements Runnable {
         var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         System.exit(execute(out, err, Arguments.restored(args)));
+    }
+
+    /** Sets the system properties that libraries read when they are first used, unless the user has set them. */
+    static void configureLibraries() {
+        if (System.getProperty(JUL_MANAGER) == null) {
+            System.setProperty(JUL_MANAGER, "org.apache.logging.log4j.jul.LogManager");
+        }
+        if (System.getProperty(LEAK_DETECTION) == null) {
+            System.setProperty(LEAK_DETECTION, "disabled");
+        }
     }
 
     /** Runs the command that {@code args} name, printing results to {@code out} and errors to {@code err}. */

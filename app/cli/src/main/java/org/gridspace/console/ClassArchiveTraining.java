@@ -1,0 +1,98 @@
+package org.gridspace.console;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PipedReader;
+import java.io.PipedWriter;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+
+/**
+ * Runs a tracker, a durable space, a worker, a job and some short commands in one JVM, on loopback. The build archives the classes that this
+ * loads, so that every command starts faster ({@code packaging/share-classes.sh}).
+ */
+public final class ClassArchiveTraining {
+    private static final String SPACE = "training";
+    private static final long MOST_SECONDS = 120;
+
+    private final PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+
+    /** A discovery group that no other process has. */
+    private final String group = "training-" + ProcessHandle.current().pid();
+
+    private ClassArchiveTraining() {}
+
+    /** Trains, and ends the process. The argument is an empty folder for the space's data. */
+    public static void main(String[] args) throws InterruptedException {
+        Gridspace.configureLibraries();
+        var training = new ClassArchiveTraining();
+        try {
+            Executors.newSingleThreadExecutor()
+                    .submit(() -> training.run(Path.of(args[0])))
+                    .get(MOST_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) { // what is loaded so far is still worth archiving
+            training.err.println("The class archive is incomplete: " + e);
+        }
+        System.exit(0);
+    }
+
+    /** Returns the result of the job. */
+    private List<String> run(Path data) throws Exception {
+        command("keys", "init", SPACE);
+        String uri = service("tracker", "--port", "0", "--http", "0", "--groups", group)
+                .get(3);
+        String tracker = uri.substring("jini://".length());
+        service(in(tracker, "space", SPACE, "--data", data.toString(), "--durability", "async"));
+        command(in(tracker, "write", SPACE, "training.Note", "text=string:hello"));
+        command(in(tracker, "take", SPACE, "training.Note", "--json"));
+        command(in(tracker, "peers", "--json"));
+        service(in(tracker, "worker", "--slots", "1"));
+        try (Grid grid = Grid.connect(uri + "/" + SPACE);
+                GridExecutor job = grid.executor(SPACE)) {
+            List<String> result = job.submit(() -> List.of(SPACE)).get();
+            command(in(tracker, "jobs"));
+            return result;
+        }
+    }
+
+    private String[] in(String tracker, String... command) {
+        return Stream.concat(Stream.of(command), Stream.of("--tracker", tracker, "--groups", group))
+                .toArray(String[]::new);
+    }
+
+    private void command(String... args) throws IOException {
+        int exitCode = Gridspace.execute(new PrintWriter(Writer.nullWriter()), err, args);
+        if (exitCode != 0) {
+            throw new IOException("gridspace " + args[0] + " ended with " + exitCode);
+        }
+    }
+
+    /** Starts a service on a thread of its own, and returns the words of its READY line. */
+    private List<String> service(String... args) throws IOException {
+        var printed = new PipedReader();
+        var out = new PrintWriter(new PipedWriter(printed), true);
+        new Thread(
+                        () -> {
+                            try (out) {
+                                Gridspace.execute(out, err, args);
+                            }
+                        },
+                        "gridspace-" + args[0])
+                .start();
+        String ready = new BufferedReader(printed).readLine();
+        if (ready == null) {
+            throw new IOException("gridspace " + args[0] + " did not start");
+        }
+        return List.of(ready.split(" "));
+    }
+}
