@@ -21,6 +21,7 @@ final class WorkerCommandLine {
     /** Properties that a worker process takes over from this one. */
     private static final List<String> INHERITED = List.of(
             "gridspace.sandbox.image",
+            "gridspace.sandbox.jvm-options",
             "gridspace.home",
             Keys.PROPERTY,
             ConnectOptions.INSECURE_NETWORK,

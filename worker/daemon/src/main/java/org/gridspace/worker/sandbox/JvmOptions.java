@@ -16,13 +16,17 @@ final class JvmOptions {
     /** Level, logger, message and throwable: a line for each message, as SLF4J has it in a task, too. */
     private static final String LOG_LINE = "%4$s %3$s: %5$s%6$s%n";
 
+    /** The worker's system property with further options for the JVMs of its sandboxes, separated by spaces. */
+    private static final String PROPERTY = "gridspace.sandbox.jvm-options";
+
     private JvmOptions() {}
 
     /** All of them but those that differ from child to child. */
     static List<String> of(
             SandboxProfile profile, TaskNetwork network, SandboxImage image, SandboxLevel level, int java) {
         long metaspace = profile.limit(Resource.METASPACE);
-        List<String> options = new ArrayList<>(List.of(
+        List<String> options = new ArrayList<>(operatorsOptions()); // first, because the last value of an option counts
+        options.addAll(List.of(
                 "-Xmx" + profile.limit(Resource.MEMORY),
                 "-XX:MaxDirectMemorySize=" + profile.limit(Resource.DIRECT_MEMORY),
                 "-XX:MaxMetaspaceSize=" + metaspace,
@@ -60,6 +64,11 @@ final class JvmOptions {
                 "-cp",
                 isAtHome ? image.classPath() : image.childJar() + File.pathSeparator + image.codecJar()));
         return options;
+    }
+
+    private static List<String> operatorsOptions() {
+        String options = System.getProperty(PROPERTY, "").strip();
+        return options.isEmpty() ? List.of() : List.of(options.split("\\s+"));
     }
 
     /**

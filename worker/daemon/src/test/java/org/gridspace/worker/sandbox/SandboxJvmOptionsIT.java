@@ -1,0 +1,40 @@
+package org.gridspace.worker.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.Serializable;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import org.junitpioneer.jupiter.SetSystemProperty;
+
+/** The JVM options that a worker's operator gives its sandboxes. */
+class SandboxJvmOptionsIT {
+    /** Returns the number of processors and the largest heap. */
+    static final class Machine implements Callable<long[]>, Serializable {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public long[] call() {
+            Runtime jvm = Runtime.getRuntime();
+            return new long[] {jvm.availableProcessors(), jvm.maxMemory()};
+        }
+    }
+
+    @Test
+    @SetSystemProperty(key = "gridspace.sandbox.jvm-options", value = " -XX:ActiveProcessorCount=77  -Xmx4g ")
+    void options_reachTheSandbox_butDoNotRaiseThePolicysLimit() throws Exception {
+        JobJar jar = JobJar.of(Machine.class);
+        var sandboxes = new SandboxRule("20s", "20s", "");
+        try (Child child = sandboxes.at(SandboxLevel.PROCESS).borrow()) {
+            child.load(jar.sha256(), jar.bytes());
+
+            var reply = (TaskReply.Returned) child.run(JobJar.serialized(new Machine()));
+
+            long[] seen = (long[]) JobJar.deserialized(reply.value());
+            assertThat(seen[0]).isEqualTo(77);
+            assertThat(seen[1]).isLessThan(1L << 30);
+        } finally {
+            sandboxes.close();
+        }
+    }
+}
