@@ -314,7 +314,6 @@
               <java>
                 <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
                 <palantirJavaFormat><version>${palantir-java-format.version}</version></palantirJavaFormat>
-                <removeUnusedImports/>
                 <trimTrailingWhitespace/>
                 <endWithNewline/>
               </java>

@@ -81,15 +81,16 @@ check_style() {
     > "$logs/style.log" 2>&1
 }
 
-# The modules form a chain, so a build leaves a processor idle. A second Maven checks format and style on it. It stays offline,
-# because two Mavens must not download at once; if it fails, it is run again afterwards.
+# The modules form a chain, so a build leaves a processor idle. A second Maven checks format and style on it. Two Mavens must not
+# download at once, so the second is offline, and one small module is checked first to fetch the tools.
 build_with_linters() {
   echo "Building Gridspace and its tests, with all linters …"
+  check_style -pl client-lib/maven-plugin || failed "the check of format and style" "$logs/style.log"
   check_style --offline &
   style=$!
   built=yes
   compile -Dspotless.check.skip -Dcheckstyle.skip verify || built=''
-  wait "$style" || check_style || failed "the check of format and style" "$logs/style.log"
+  wait "$style" || failed "the check of format and style" "$logs/style.log"
   [ -n "$built" ]
 }
 
