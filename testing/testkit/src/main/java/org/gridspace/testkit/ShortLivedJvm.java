@@ -14,6 +14,10 @@ public final class ShortLivedJvm {
             "-XX:CompileThresholdScaling=5",
             "-XX:MetaspaceSize=64m");
 
+    /** The option that makes a worker's sandboxes compile in the same way. */
+    public static final String SANDBOXES =
+            "-Dgridspace.sandbox.jvm-options=-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5";
+
     private ShortLivedJvm() {}
 
     /** Returns a modifiable command that starts this process's Java with {@link #OPTIONS} and these arguments. */

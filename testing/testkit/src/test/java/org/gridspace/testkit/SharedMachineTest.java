@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.gridspace.testkit.queue.TestClass;
+import org.gridspace.testkit.queue.TestClass.Neighbours;
 import org.gridspace.testkit.queue.TestQueue;
 import org.junit.jupiter.api.Test;
 
 /** How the queue shares the machine among test classes. */
 class SharedMachineTest {
-    private static final TestClass LONG = new TestClass("worker", "LongIT", false);
-    private static final TestClass MEDIUM = new TestClass("server", "MediumTest", false);
-    private static final TestClass SHORT = new TestClass("worker", "ShortTest", false);
-    private static final TestClass ALONE = new TestClass("worker", "SolitaryIT", true);
+    private static final TestClass TIMED = new TestClass("worker", "TimedIT", Neighbours.ONE_UNIT_TEST);
+    private static final TestClass ALSO_TIMED = new TestClass("worker", "AlsoTimedIT", Neighbours.ONE_UNIT_TEST);
+    private static final TestClass SYSTEM = new TestClass("worker", "SystemIT", Neighbours.ANY);
+    private static final TestClass UNIT = new TestClass("space", "UnitTest", Neighbours.ANY);
+    private static final TestClass OTHER_UNIT = new TestClass("space", "OtherUnitTest", Neighbours.ANY);
+    private static final TestClass LONG = new TestClass("worker", "LongIT", Neighbours.ANY);
+    private static final TestClass MEDIUM = new TestClass("server", "MediumTest", Neighbours.ANY);
+    private static final TestClass SHORT = new TestClass("worker", "ShortTest", Neighbours.ANY);
+    private static final TestClass ALONE = new TestClass("worker", "SolitaryIT", Neighbours.NONE);
     private static final Map<TestClass, Double> SECONDS = Map.of(LONG, 300.0, MEDIUM, 9.0, SHORT, 1.0, ALONE, 5.0);
 
     private static TestQueue queue(TestClass... classes) {
@@ -51,5 +57,32 @@ class SharedMachineTest {
 
         assertThat(queue.poll("server")).contains(LONG);
         assertThat(queue.poll("worker")).contains(SHORT);
+    }
+
+    @Test
+    void timedClass_hasOneUnitTestAtATimeBesideIt() {
+        TestQueue queue = new TestQueue(List.of(SYSTEM, UNIT, OTHER_UNIT, TIMED), test -> test.isSystemTest() ? 60 : 1);
+
+        assertThat(queue.poll("")).contains(TIMED);
+        assertThat(queue.poll("")).contains(UNIT);
+        assertThat(queue.poll("")).isEmpty();
+        queue.finished(UNIT);
+        assertThat(queue.poll("space")).contains(OTHER_UNIT);
+        queue.finished(OTHER_UNIT);
+        assertThat(queue.poll("space")).isEmpty();
+        queue.finished(TIMED);
+        assertThat(queue.poll("space")).contains(SYSTEM);
+    }
+
+    @Test
+    void timedClasses_followEachOtherWhileTheUnitTestGoesOn() {
+        TestQueue queue =
+                new TestQueue(List.of(UNIT, OTHER_UNIT, TIMED, ALSO_TIMED), test -> test.isSystemTest() ? 60 : 1);
+
+        assertThat(queue.poll("")).contains(TIMED);
+        assertThat(queue.poll("")).contains(UNIT);
+        queue.finished(TIMED);
+        assertThat(queue.poll("worker")).contains(ALSO_TIMED);
+        assertThat(queue.poll("")).isEmpty();
     }
 }

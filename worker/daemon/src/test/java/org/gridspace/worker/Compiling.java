@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.gridspace.testkit.Checkout;
+import org.gridspace.testkit.ShortLivedJvm;
 
 /** How JVMs compile that tests start, and that hash the tests' class path: as the tests' own do. */
 public final class Compiling {
@@ -28,6 +29,7 @@ public final class Compiling {
 
     private static List<String> options(Path directives) {
         return List.of(
+                ShortLivedJvm.SANDBOXES,
                 "-XX:MetaspaceSize=64m",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-DisplayVMOutput",

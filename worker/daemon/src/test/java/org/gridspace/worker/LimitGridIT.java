@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a master hears of a task that ran into a limit: over a real grid, with one worker that serves it all. */
-@Tag("alone")
+@Tag("timed")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LimitGridIT {
     private static final String POLICY = """

@@ -23,6 +23,7 @@ import org.gridspace.grid.Grid;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.testkit.Checkout;
+import org.gridspace.testkit.Distribution;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 
@@ -107,7 +108,11 @@ final class TestGrid implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-XX:+UseSerialGC"));
         command.addAll(Compiling.options());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(
+                main == WorkerProcess.class
+                        ? Distribution.withOwnClassPath()
+                        : List.of("-cp", System.getProperty("java.class.path"))); // a master sends its class path
+        command.add(main.getName());
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.appendTo(new File("target/" + main.getSimpleName() + ".err")))

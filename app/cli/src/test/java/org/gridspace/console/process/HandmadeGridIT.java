@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A grid of separate processes, started with the commands that users type, and a master program that uses it. */
-@Tag("alone") // services must stop within their own limit of 4 s
+@Tag("timed") // services must stop within their own limit of 4 s
 class HandmadeGridIT {
     private static final int TASKS = 60;
     private static final long ROUNDS = 30_000_000;

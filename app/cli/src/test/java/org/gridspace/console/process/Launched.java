@@ -18,18 +18,19 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.gridspace.testkit.Distribution;
 import org.gridspace.testkit.ShortLivedJvm;
 
 /** A {@code gridspace} command in a process of its own, started as the launcher does. */
 final class Launched implements AutoCloseable {
     /** What the build has made before these tests, and the launcher runs. */
-    static final Path DIST = Path.of("target", "dist").toAbsolutePath();
+    static final Path DIST = Distribution.FOLDER;
 
     /** For a command that works for a minute on a quiet machine: within the limit of all tests, so that a failure has what it said. */
     static final Duration LONGEST = Duration.ofMinutes(9);
 
     private static final String MAIN = "org.gridspace.console.Gridspace";
-    private static final String SHIPPED = DIST.resolve("lib") + File.separator + "*";
+    private static final String SHIPPED = Distribution.CLASS_PATH;
     private static final String WITH_TESTS = SHIPPED + File.pathSeparator + DIST.resolveSibling("test-classes");
 
     private final Process process;
@@ -132,11 +133,10 @@ final class Launched implements AutoCloseable {
         // Whoever runs the tests in the background has them ignore SIGINT, which processes inherit.
         command.addAll(List.of("env", "--default-signal=INT"));
         command.addAll(ShortLivedJvm.command());
-        command.addAll(List.of("-XX:SharedArchiveFile=" + DIST.resolve("classes.jsa"), "-Xlog:disable"));
-        if (Runtime.version().feature() >= 24) {
-            command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
+        command.addAll(Distribution.archiveOptions());
+        if (args.length > 0 && List.of("worker", "node").contains(args[0])) {
+            command.add(ShortLivedJvm.SANDBOXES);
         }
-        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         command.add("-Dgridspace.sandbox.image=" + DIST.resolve("runtime-image"));
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", classPath, MAIN));

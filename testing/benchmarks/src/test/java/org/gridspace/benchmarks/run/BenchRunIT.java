@@ -4,22 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.row.Scale;
+import org.gridspace.testkit.Distribution;
+import org.gridspace.testkit.ShortLivedJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real processes, as little work as possible: what is measured here says nothing about speed. */
-@Tag("alone") // its many processes starve the tests beside it
+@Tag("timed") // its many processes starve the tests beside it
 class BenchRunIT {
-    private static final Scale TINY = new Scale(2, 20, List.of(100L), 20, 5, 20, 50, 5, 30);
-    private static final Scale ONCE = new Scale(1, 20, List.of(100L), 20, 5, 20, 50, 5, 30);
-
     @Test
     void run_besideOutrigger_measuresBothAndLeavesNoProcess() throws Exception {
         String table = run("write-take", EnumSet.of(PeerName.OUTRIGGER_FLAT, PeerName.REDIS));
@@ -30,7 +32,6 @@ class BenchRunIT {
                 .containsPattern("op/s +[0-9.]+ ?[k]? \\(.* [0-9.]+ ?[k]? \\(.*≥ 20 × outrigger: (NOT )?met");
         assertThat(table.lines().findFirst().orElseThrow())
                 .containsSubsequence("gridspace", "outrigger", "raw tcp", "ratio to outrigger", "to reach");
-        assertThat(ProcessHandle.current().descendants()).isEmpty();
     }
 
     @Test
@@ -40,7 +41,6 @@ class BenchRunIT {
                 EnumSet.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT, PeerName.REDIS, PeerName.TCP, PeerName.JVM));
         assertThat(table).containsPattern("2 processes, p50 µs +[0-9.]+");
         assertThat(table).contains("≥ 5 × outrigger: not measured");
-        assertThat(ProcessHandle.current().descendants()).isEmpty();
     }
 
     @Test
@@ -48,7 +48,6 @@ class BenchRunIT {
         String table = run("counter", EnumSet.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT));
         assertThat(table).containsPattern("4 processes, op/s +[0-9.]+").doesNotContain("not available");
         assertThat(table).containsPattern("read, 1 process, requests/op +0 .*met");
-        assertThat(ProcessHandle.current().descendants()).isEmpty();
     }
 
     @Test
@@ -59,29 +58,64 @@ class BenchRunIT {
                 .singleElement()
                 .asString()
                 .containsPattern("≥ 0.97[0-9]* × plain jvm: (NOT )?met");
-        assertThat(ProcessHandle.current().descendants()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"replicated", "durable-latency", "idle", "restart", "failover", "garbage", "encrypted"})
     void run_ofRowsWithServersOfTheirOwn_measuresAllAndLeavesNoProcess(String row) throws Exception {
-        String table = run(row, Set.of(), ONCE);
+        String table = run(row, Set.of(), 1);
         assertThat(table).contains(" met").doesNotContain("not available").doesNotContain("not measured");
-        assertThat(ProcessHandle.current().descendants()).isEmpty();
     }
 
     private static String run(String row, Set<PeerName> without) throws Exception {
-        return run(row, without, TINY);
+        return run(row, without, 2);
     }
 
-    private static String run(String row, Set<PeerName> without, Scale scale) throws Exception {
-        var text = new StringWriter();
-        try (var out = new PrintWriter(text)) {
-            boolean reached = new BenchRun(new BenchOptions(List.of(row), scale, without, null), out, line -> {}).run();
-            assertThat(reached)
-                    .isEqualTo(!text.toString().contains("NOT met")
-                            && !text.toString().contains("not measured"));
+    /** Runs a row from the distribution, as the launcher does, so that all its processes start from the class archive. */
+    private static String run(String row, Set<PeerName> without, int rounds) throws Exception {
+        List<String> command = ShortLivedJvm.command();
+        command.addAll(Distribution.withOwnClassPath());
+        command.add("-Dgridspace.bench.peers=" + System.getProperty("gridspace.bench.peers"));
+        command.addAll(List.of(TinyRun.class.getName(), row, String.valueOf(rounds)));
+        without.forEach(peer -> command.add(peer.name()));
+        Process process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try {
+            String table = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(process.waitFor()).as(table).isZero();
+            return table;
+        } finally {
+            process.destroyForcibly();
         }
-        return text.toString();
+    }
+
+    /** Prints the table of a row, and fails if its verdict differs or a process is left. Arguments: the row, the rounds, the peers to leave out. */
+    static final class TinyRun {
+        private TinyRun() {}
+
+        public static void main(String[] args) throws Exception {
+            var scale = new Scale(Integer.parseInt(args[1]), 20, List.of(100L), 20, 5, 20, 50, 5, 30);
+            Set<PeerName> without =
+                    Stream.of(args).skip(2).map(PeerName::valueOf).collect(Collectors.toSet());
+            var text = new StringWriter();
+            var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+            int exitCode = 1;
+            try {
+                var options = new BenchOptions(List.of(args[0]), scale, without, null);
+                boolean reached = new BenchRun(options, new PrintWriter(text), line -> {}).run();
+                out.println(text);
+                assertThat(reached)
+                        .isEqualTo(!text.toString().contains("NOT met")
+                                && !text.toString().contains("not measured"));
+                assertThat(ProcessHandle.current().descendants()).isEmpty();
+                exitCode = 0;
+            } catch (AssertionError | Exception e) {
+                e.printStackTrace(out);
+            } finally {
+                out.flush();
+                System.exit(exitCode);
+            }
+        }
     }
 }

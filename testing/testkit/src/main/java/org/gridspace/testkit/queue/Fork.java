@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.testkit.Distribution;
 
 /** A JVM that runs test classes of one module, one after the other, in the module's folder and on its class path. Confined to one thread. */
 final class Fork implements AutoCloseable {
@@ -44,6 +45,7 @@ final class Fork implements AutoCloseable {
             List<String> command = new ArrayList<>();
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(List.of("@" + ARGUMENTS, "-ea", "-Dgridspace.test.reports=" + reports));
+            command.add("-D" + Distribution.IS_BUILT + "=true");
             command.addAll(options);
             command.addAll(List.of(ForkMain.class.getName(), socket.toString(), reports.toString()));
             var builder = new ProcessBuilder(command)

@@ -14,11 +14,27 @@ import java.util.stream.Stream;
  *
  * @param module the module's folder, relative to the checkout
  * @param name the binary name of the class
- * @param isAlone whether it has the tag {@code alone}, which keeps other classes from running beside it
+ * @param neighbours what may run beside it
  */
-public record TestClass(String module, String name, boolean isAlone) {
+public record TestClass(String module, String name, Neighbours neighbours) {
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
-    private static final Pattern ALONE = Pattern.compile("^@Tag\\(\"alone\"\\)", Pattern.MULTILINE);
+
+    /** What may run beside a class, from the strictest rule to none. */
+    public enum Neighbours {
+        /** The class has the tag {@code alone}. */
+        NONE,
+        /** The class has the tag {@code timed}. */
+        ONE_UNIT_TEST,
+        /** The class has neither tag. */
+        ANY;
+
+        static Neighbours of(String source) {
+            if (source.contains("\n@Tag(\"alone\")")) {
+                return NONE;
+            }
+            return source.contains("\n@Tag(\"timed\")") ? ONE_UNIT_TEST : ANY;
+        }
+    }
 
     /** Returns the classes named {@code *Test} or {@code *IT} in all modules of a checkout. */
     public static List<TestClass> findAll(Path checkout) throws IOException {
@@ -32,10 +48,7 @@ public record TestClass(String module, String name, boolean isAlone) {
                         .toString()
                         .replaceFirst("\\.java$", "")
                         .replace('/', '.');
-                found.add(new TestClass(
-                        module.group(1),
-                        name,
-                        ALONE.matcher(Files.readString(file)).find()));
+                found.add(new TestClass(module.group(1), name, Neighbours.of(Files.readString(file))));
             }
         }
         return found;

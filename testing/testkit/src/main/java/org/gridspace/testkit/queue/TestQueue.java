@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import org.gridspace.testkit.queue.TestClass.Neighbours;
 
 /**
  * Decides which class a fork runs next. Long classes come first, so that none is left for the end. Among the short ones a fork stays in its module, because
@@ -27,9 +28,8 @@ public final class TestQueue {
     public TestQueue(List<TestClass> classes, ToDoubleFunction<TestClass> seconds) {
         this.seconds = seconds;
         this.waiting = new ArrayList<>(classes);
-        waiting.sort(Comparator.comparing(TestClass::isAlone)
-                .thenComparingDouble(seconds)
-                .reversed());
+        waiting.sort(
+                Comparator.comparing(TestClass::neighbours).thenComparingDouble(test -> -seconds.applyAsDouble(test)));
     }
 
     /**
@@ -48,19 +48,45 @@ public final class TestQueue {
 
     /** Returns a class that may start now, which then counts as running; empty if there is none. */
     public synchronized Optional<TestClass> poll(String module) {
-        if (waiting.isEmpty() || running.stream().anyMatch(TestClass::isAlone)) {
+        Optional<TestClass> next = choose(module);
+        next.ifPresent(test -> {
+            waiting.remove(test);
+            running.add(test);
+            notifyAll(); // a unit test may start beside a timed class
+        });
+        return next;
+    }
+
+    /** Tagged classes are first in the queue, so only one unit test can be running when a timed class starts. */
+    private Optional<TestClass> choose(String module) {
+        if (waiting.isEmpty() || isRunning(Neighbours.NONE)) {
             return Optional.empty();
+        }
+        if (isRunning(Neighbours.ONE_UNIT_TEST)) {
+            return running.size() > 1 ? Optional.empty() : unitTest(module);
         }
         TestClass first = waiting.get(0);
-        if (first.isAlone() && !running.isEmpty()) {
+        if (first.neighbours() == Neighbours.NONE && !running.isEmpty()) {
             return Optional.empty();
         }
-        TestClass next = first.isAlone() || seconds.applyAsDouble(first) >= LONG_SECONDS
-                ? first
-                : longestOf(module).or(() -> longestOf(moduleWithMostWork())).orElse(first);
-        waiting.remove(next);
-        running.add(next);
-        return Optional.of(next);
+        if (first.neighbours() != Neighbours.ANY || seconds.applyAsDouble(first) >= LONG_SECONDS) {
+            return Optional.of(first);
+        }
+        return longestOf(module).or(() -> longestOf(moduleWithMostWork()));
+    }
+
+    private boolean isRunning(Neighbours neighbours) {
+        return running.stream().anyMatch(test -> test.neighbours() == neighbours);
+    }
+
+    private Optional<TestClass> unitTest(String module) {
+        List<TestClass> tests = waiting.stream()
+                .filter(test -> !test.isSystemTest() && test.neighbours() == Neighbours.ANY)
+                .toList();
+        return tests.stream()
+                .filter(test -> test.module().equals(module))
+                .findFirst()
+                .or(() -> tests.stream().findFirst());
     }
 
     /** Records that a class has ended. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * One task a limit, at each level that can promise it: its child ends, the limit is named, and who saw it; an ordinary task
  * is served within two seconds.
  */
-@Tag("alone")
+@Tag("timed")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LimitIT {
     private final JobJar jar = JobJar.of(LimitTasks.class);
