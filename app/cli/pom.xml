@@ -181,7 +181,8 @@
               <executable>sh</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>cp "$0"/*/target/gridspace-*-"$2".pom "$0"/*/*/target/gridspace-*-"$2".pom "$1/lib/"</argument>
+                <!-- An updated checkout can still have the target folders of modules that have moved. -->
+                <argument>for pom in "$0"/*/target/gridspace-*-"$2".pom "$0"/*/*/target/gridspace-*-"$2".pom; do [ ! -f "$(dirname "$pom")/../pom.xml" ] || cp "$pom" "$1/lib/" || exit; done</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${project.build.directory}/dist</argument>
                 <argument>${project.version}</argument>

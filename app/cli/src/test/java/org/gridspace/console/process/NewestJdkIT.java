@@ -2,6 +2,7 @@ package org.gridspace.console.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -31,6 +32,15 @@ class NewestJdkIT {
                 .orElse(Path.of(System.getProperty("java.home")));
     }
 
+    /** Git leaves the target folders of moved modules in a checkout that was built before the move. */
+    private void leaveBuildOfAnEarlierLayout() throws IOException {
+        Path target = Files.createDirectories(checkout.resolve("worker/target"));
+        try (var poms = Files.newDirectoryStream(Launched.DIST.resolve("lib"), "gridspace-worker-*.pom")) {
+            Path pom = poms.iterator().next();
+            Files.copy(pom, target.resolve(pom.getFileName()));
+        }
+    }
+
     @Test
     @Timeout(1_800)
     void checkout_onTheNewestJdk_buildsPassesTheTestsOfObjectGraphsAndRendersTheDemo() throws Exception {
@@ -40,6 +50,7 @@ class NewestJdkIT {
                 .inheritIO()
                 .start();
         assertThat(copy.waitFor()).isZero();
+        leaveBuildOfAnEarlierLayout();
         Path launcher = checkout.resolve("gridspace");
 
         // How objects are copied depends on the JDK more than anything else does.
