@@ -43,15 +43,18 @@ final class Anew extends StandIn {
     @Nullable
     Object original() {
         Constructor<?> constructor = constructor(owner);
-        if (constructor == null || !owner.isAssignableFrom(type)) {
+        if (constructor == null || !owner.isAssignableFrom(type) || Serializable.class.isAssignableFrom(type)) {
             return null;
         }
         try {
+            Field its = owner.getDeclaredField(field);
+            if (Modifier.isStatic(its.getModifiers()) || !Modifier.isTransient(its.getModifiers())) {
+                return null; // only a forged stream asks for such a field
+            }
             Object other = ReflectionFactory.getReflectionFactory()
                     .newConstructorForSerialization(type, constructor)
                     .newInstance();
-            Field its = owner.getDeclaredField(field);
-            return Modifier.isStatic(its.getModifiers()) ? null : Slot.reflected(its, other);
+            return Slot.reflected(its, other);
         } catch (ReflectiveOperationException e) {
             return null; // as if nobody had asked
         }

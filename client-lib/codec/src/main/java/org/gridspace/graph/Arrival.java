@@ -10,7 +10,7 @@ public interface Arrival {
 
     /**
      * Returns whether the writer is trusted. A stream from an untrusted writer may name only immutable constants of the JDK, may change only objects that it
-     * has created itself, and cannot skip a class's {@code readObject}.
+     * has created itself, and cannot skip the {@code readObject} of a class, unless that class has a {@code writeReplace} and is not the JDK's.
      */
     default boolean isTrusted() {
         return true;

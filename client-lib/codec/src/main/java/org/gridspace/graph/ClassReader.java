@@ -7,6 +7,8 @@ import java.io.StreamCorruptedException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.gridspace.graph.Described.Stage;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +63,20 @@ final class ClassReader {
         for (int i = 0; i < count; i++) {
             stages.add(stage(shape));
         }
+        if (shape != null && !arrival.isTrusted() && shape.kind() == Kind.CUSTOM && !runsEachCheck(shape, stages)) {
+            throw new InvalidClassException(
+                    name, "an untrusted worker may not leave out or reorder parts of this class");
+        }
         classes.add(new Described(kind, name, shape, stages));
+    }
+
+    /** Returns whether the stages run every {@code readObject} of the hierarchy once, each after the fields of its superclasses are set. */
+    private static boolean runsEachCheck(Shape shape, List<Stage> stages) {
+        List<Level> announced =
+                stages.stream().map(Stage::level).filter(Objects::nonNull).toList();
+        return announced.equals(Stream.of(shape.levels())
+                .filter(level -> level.isCustom() || announced.contains(level))
+                .toList());
     }
 
     /** Returns whether objects that are read as announced would bypass the code that keeps their fields consistent. */

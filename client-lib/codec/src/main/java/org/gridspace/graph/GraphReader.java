@@ -9,6 +9,7 @@ import java.io.Serializable;
 import java.io.StreamCorruptedException;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Array;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -221,9 +222,12 @@ final class GraphReader {
         }
     }
 
-    /** An untrusted stream may not overwrite what {@code readObject} has stored in a JDK superclass, such as the length of a {@code StringBuilder}. */
+    /**
+     * An untrusted stream may not overwrite what {@code readObject} has stored in a JDK superclass, such as the length of a {@code StringBuilder}. The
+     * modification count of a list is harmless, and its sublists fail without it.
+     */
     private boolean maySetFieldsOf(Level level) {
-        return arrival.isTrusted() || level.owner().getClassLoader() != null;
+        return arrival.isTrusted() || level.owner().getClassLoader() != null || level.owner() == AbstractList.class;
     }
 
     private CustomInput custom() throws IOException {

@@ -66,6 +66,10 @@ class ForgedResultTest {
         }
     }
 
+    static final class Service {
+        final Settings settings = Master.SETTINGS;
+    }
+
     static final class Node {
         Object next;
     }
@@ -170,9 +174,29 @@ class ForgedResultTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"java.math.BigInteger", "java.lang.StringBuilder", "org.gridspace.code.ForgedResultTest$Checked"
+            })
+    void classAnnouncedWithoutItsOwnPart_cannotSkipItsReadObject(String name) {
+        assertThatThrownBy(() -> read(stream(CLASS, CUSTOM, name, 0, FIRST_CLASS)))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(name);
+    }
+
+    @Test
+    void fieldThatIsNotTransient_isNotTakenFromANewObject() throws Exception {
+        byte[] forged = stream(
+                List.of(CLASS, RESOLVED, "org.gridspace.graph.Anew", 1, "", 3),
+                List.of("type", REFERENCE, "owner", REFERENCE, "field", REFERENCE),
+                List.of(LITERAL, Service.class.getName(), TEXT, "settings", FIRST_CLASS, 2, 2, 1));
+
+        assertThat(read(forged)).isNull();
+    }
+
     @Test
     void objectThatNeverGetsItsContent_isRefused() {
-        assertThatThrownBy(() -> read(stream(CLASS, CUSTOM, "java.math.BigInteger", 0, EMPTY, 0)))
+        assertThatThrownBy(() -> read(stream(CLASS, CUSTOM, "java.math.BigInteger", 1, "", 0, EMPTY, 0)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no content");
     }

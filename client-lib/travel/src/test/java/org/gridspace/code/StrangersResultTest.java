@@ -8,6 +8,7 @@ import java.awt.Rectangle;
 import java.awt.geom.Line2D;
 import java.io.InvalidClassException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Hashtable;
 import java.util.LinkedList;
@@ -58,6 +59,16 @@ class StrangersResultTest {
     void dataOfTheJdk_isLetIn(Object value) throws Exception {
         Object read = sent(value, Set.of());
         assertThat(read).isInstanceOf(value.getClass()).hasToString(value.toString());
+    }
+
+    @Test
+    void sublist_ofAListThatWasChanged_canBeRead() throws Exception {
+        for (List<Integer> list : List.<List<Integer>>of(new ArrayList<>(), new LinkedList<>())) {
+            list.addAll(List.of(3, 1, 2));
+            list.sort(null);
+
+            assertThat(sent(list.subList(0, 2), Set.of())).isEqualTo(List.of(1, 2));
+        }
     }
 
     @Test
