@@ -49,7 +49,10 @@ public final class Dispatcher {
                 },
                 new ThreadPoolExecutor.DiscardPolicy());
         this.docket = new Docket(
-                client, job, terms, leaseMillis, this::inTurn, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                listener -> new SpaceGrants(client, job, leaseMillis, this::inTurn, listener),
+                terms,
+                this::inTurn,
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
     private void inTurn(Runnable step) {

@@ -13,15 +13,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gridspace.client.SpaceClient;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.job.AttestedResultEntry;
 import org.gridspace.job.ResultEntry;
@@ -48,11 +47,11 @@ final class Docket implements Grants.Listener {
     private final Set<Case> wanting = new LinkedHashSet<>();
 
     /** @param clock in milliseconds */
-    Docket(SpaceClient client, UUID job, Scheduling terms, long leaseMillis, Executor turn, LongSupplier clock) {
+    Docket(Function<Grants.Listener, Grants> newGrants, Scheduling terms, Executor turn, LongSupplier clock) {
         this.terms = terms;
         this.roll = new Roll(terms.needs().slots());
         this.checks = new Checks(terms.needs().quorum());
-        this.grants = new Grants(client, job, leaseMillis, turn, this);
+        this.grants = newGrants.apply(this);
         this.turn = turn;
         this.clock = clock;
     }
