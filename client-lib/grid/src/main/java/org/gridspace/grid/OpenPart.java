@@ -104,6 +104,7 @@ final class OpenPart {
         String name = Os.nameIn(place, file);
         boolean isSecret = Files.isRegularFile(file)
                 && (Secrets.isFile(name)
+                        || Secrets.isHiddenFile(name)
                         || ArchiveSecrets.isArchive(name)
                                 && !ArchiveSecrets.in(file).isEmpty());
         if (isSecret) {

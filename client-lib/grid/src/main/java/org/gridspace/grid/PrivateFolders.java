@@ -42,8 +42,21 @@ record PrivateFolders(List<Path> gridspace) {
             return true;
         }
         Path root = real(entry);
+        if (folder != null && leadsIntoHiddenFolder(root, folder)) {
+            return true;
+        }
         return gridspace.stream()
                 .anyMatch(own -> real.startsWith(own) && !(isBelow(root, own) && real.startsWith(root)));
+    }
+
+    /** Returns whether the folder, where a link has led, lies in a hidden folder in which the class path entry does not lie. */
+    private static boolean leadsIntoHiddenFolder(Path root, Path folder) {
+        for (Path each = folder; each != null && !root.startsWith(each); each = each.getParent()) {
+            if (String.valueOf(each.getFileName()).startsWith(".")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isBelow(Path inner, Path outer) {

@@ -117,6 +117,34 @@ class OpenPartTest {
     }
 
     @Test
+    void links_intoHiddenFolders_goToNobody() throws Exception {
+        create("classes/Main.class", "classes/.git/config", ".kube/config", "data/words.txt");
+        Path classes = folder.resolve("classes");
+        Files.createSymbolicLink(classes.resolve("repo"), Path.of(".git"));
+        Files.createSymbolicLink(classes.resolve("kubeconfig"), folder.resolve(".kube/config"));
+        Files.createSymbolicLink(classes.resolve("data"), folder.resolve("data"));
+
+        assertThat(files(open(classes))).containsExactly("Main.class", "data/words.txt");
+        assertThat(part(classes).secrets()).isEmpty();
+    }
+
+    @Test
+    void hiddenFiles_inAFolder_areSecrets() throws Exception {
+        create("Main.class", ".bash_history", "conf/.my.cnf", ".gitkeep");
+
+        assertThat(part(folder).secrets()).containsOnlyKeys(".bash_history", "conf/.my.cnf");
+    }
+
+    @Test
+    void hiddenFolder_withALoopOfLinks_doesNotKeepTheRestFromBeingSent() throws Exception {
+        create("Main.class", ".wine/system.reg");
+        Files.createSymbolicLink(folder.resolve(".wine/z"), folder);
+
+        assertThat(KnownPlaces.look(folder.toUri().toURL(), "open part")).isNull();
+        assertThat(files(open(folder))).containsExactly("Main.class");
+    }
+
+    @Test
     void folder_thatIsNamedInsideAHiddenOne_isSent() throws Exception {
         create(".build/classes/Main.class");
         assertThat(files(open(folder.resolve(".build/classes")))).containsExactly("Main.class");

@@ -1,6 +1,7 @@
 package org.gridspace.disk;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,8 @@ public record PlaceState(String text, long bytes, long newestMillis) {
                 }
                 newest = Math.max(newest, its.lastModifiedTime().toMillis());
             }
+        } catch (UncheckedIOException e) { // an unreadable folder, or a loop of links
+            throw e.getCause();
         }
         return new PlaceState(text.toString(), bytes, newest);
     }

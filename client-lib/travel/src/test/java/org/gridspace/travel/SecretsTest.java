@@ -56,7 +56,17 @@ class SecretsTest {
         "db.url, jdbc:sqlserver://db;Pwd=MOCK",
         "db.url, jdbc:oracle:thin:scott/MOCK@db:1521:x",
         "cache, redis://:MOCK@cache:6379",
-        "header, Bearer MOCK"
+        "header, Bearer MOCK",
+        "dbpass, x",
+        "PGPASS, x",
+        "dbpwd, x",
+        "db.pass.primary, x",
+        "app.passcode, 1",
+        "card.pin, 1234",
+        "auth.tokens, abc.def",
+        "repo, https://MOCKMOCKMOCKMOCKMOCK@example.org/x",
+        "maps, https://example.org/find?key=MOCK",
+        "db.url, postgres://user:MO/CK@db"
     })
     void isProperty_credentialByNameOrValue_isOne(String name, String value) {
         assertThat(Secrets.isProperty(name, value)).isTrue();
@@ -70,6 +80,12 @@ class SecretsTest {
         "render.passes, 3",
         "cache.bypass, true",
         "author, Ada",
+        "mail.smtp.auth, true",
+        "render.pass, 2",
+        "gpio.pin, 4",
+        "filter.lowpass, 4000",
+        "sort.key, customer_last_name",
+        "repo, ssh://git@example.org/x",
         "db.url, jdbc:postgresql://db:5432/x?user=a",
         "site, https://example.org:8443/a@b"
     })
