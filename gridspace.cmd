@@ -14,10 +14,10 @@ rem What asks a question and ends is compiled quickly rather than well.
 set "more=-XX:TieredStopAtLevel=1"
 for %%c in (tracker space worker demo console) do if "%~1"=="%%c" set "more="
 if "%~1"=="node" set "more=-Xms16m -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps"
-if "%~1"=="run" set "more=--add-opens java.base/java.util.concurrent=ALL-UNNAMED"
+if "%~1"=="run" set "more=--add-opens java.base/java.util.concurrent=ALL-UNNAMED -XX:+EnableDynamicAgentLoading"
 
-rem Java 24 and later warn about Netty and Ratis without these. Every Java from 17 on accepts them in this form.
-set "quiet=-Dsun.misc.unsafe.memory.access=allow --enable-native-access=ALL-UNNAMED"
+rem Java 24 and later warn about Netty and Ratis without these. Older ones accept or ignore them.
+set "quiet=-Dsun.misc.unsafe.memory.access=allow --enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --enable-final-field-mutation=ALL-UNNAMED"
 
 "%java%" %quiet% -XX:-UsePerfData -XX:MetaspaceSize=64m %more% "-Dgridspace.sandbox.image=%dist%\runtime-image" -cp "%dist%\lib\*" org.gridspace.console.Gridspace %*
 exit /b %errorlevel%

@@ -34,7 +34,9 @@ class SmokeTest {
             assertThat(demo.awaitExit(Launched.LONGEST)).as("%s", demo.err()).isZero();
             assertThat(ImageIO.read(folder.resolve("raytracer.png").toFile()).getWidth())
                     .isEqualTo(120);
-            assertThat(demo.err()).allMatch(line -> line.matches("raytracer \\d+ % .*"));
+            assertThat(demo.err())
+                    .filteredOn(line -> !line.contains("Picked up ")) // the user's own JAVA_TOOL_OPTIONS
+                    .allMatch(line -> line.matches("raytracer \\d+ % .*"));
             assertThat(demo.out()).noneMatch(line -> line.matches(JVM_WARNING));
             if (Files.isExecutable(Path.of("/usr/bin/bwrap"))) {
                 assertThat(demo.out()).last().asString().contains("sandbox level full");

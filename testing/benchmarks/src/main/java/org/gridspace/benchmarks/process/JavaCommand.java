@@ -32,6 +32,7 @@ public record JavaCommand(List<String> options, List<String> classPath) {
             "-XX:CompileThresholdScaling=",
             "--sun-misc-unsafe-memory-access=",
             "--enable-native-access=",
+            "--enable-final-field-mutation=",
             "-Xlog:");
 
     /** Copies. */
