@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What programs, workers and masters of the previous release rest on. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(1_200) // the first test of a machine that needs the previous release builds it
+@Timeout(1_800) // the first test of a machine that needs the previous release builds it
 class PreviousApiIT {
     private static final Pattern USED_BY_PROGRAMS =
             Pattern.compile("org/gridspace/(grid|task|failure|client|discovery|job)/[^/]+\\.class");

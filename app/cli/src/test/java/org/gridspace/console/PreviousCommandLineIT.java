@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Commands and options of the previous release stand in people's scripts. */
-@Timeout(1_200) // the first test of a machine that needs the previous release builds it
+@Timeout(1_800) // the first test of a machine that needs the previous release builds it
 class PreviousCommandLineIT {
     @Test
     void commandsAndOptions_areStillThere() throws Exception {

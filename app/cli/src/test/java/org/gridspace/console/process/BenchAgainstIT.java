@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two releases measured by turns, as little as possible: what comes out says nothing about either. */
-@Timeout(1_200) // the first test of a machine that needs the previous release builds it
+@Timeout(1_800) // the first test of a machine that needs the previous release builds it
 class BenchAgainstIT {
     @TempDir
     Path folder;

@@ -23,15 +23,18 @@ import java.util.stream.StreamSupport;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
+import org.gridspace.testkit.SmallClassPath;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A grid of separate processes, started with the commands that users type, and a master program that uses it. */
 @Tag("timed") // services must stop within their own limit of 4 s
+@ExtendWith(SmallClassPath.class)
 class HandmadeGridIT {
     private static final int TASKS = 60;
     private static final long ROUNDS = 30_000_000;

@@ -17,12 +17,15 @@ import java.util.stream.IntStream;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
+import org.gridspace.testkit.SmallClassPath;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gridspace jobs}, {@code logs} and {@code cancel}, in the order in which people use them on a job of their own. */
+@ExtendWith(SmallClassPath.class)
 class JobsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 

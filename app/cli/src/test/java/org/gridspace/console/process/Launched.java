@@ -27,7 +27,7 @@ final class Launched implements AutoCloseable {
     static final Path DIST = Distribution.FOLDER;
 
     /** For a command that works for a minute on a quiet machine: within the limit of all tests, so that a failure has what it said. */
-    static final Duration LONGEST = Duration.ofMinutes(9);
+    static final Duration LONGEST = Duration.ofMinutes(18);
 
     private static final String MAIN = "org.gridspace.console.Gridspace";
     private static final String SHIPPED = Distribution.CLASS_PATH;

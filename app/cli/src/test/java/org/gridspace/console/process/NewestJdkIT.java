@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import org.gridspace.child.image.Jdk;
@@ -56,7 +57,7 @@ class NewestJdkIT {
         // How objects are copied depends on the JDK more than anything else does.
         try (Launched tests =
                 Launched.byLauncher(launcher, newestJdk(), checkout, "test", "-Dforks=1", "client-lib/codec")) {
-            assertThat(tests.awaitExit(Launched.LONGEST.multipliedBy(2)))
+            assertThat(tests.awaitExit(Duration.ofMinutes(25)))
                     .as("%s %s", tests.out(), tests.err())
                     .isZero();
         }

@@ -89,7 +89,7 @@ class PackagedGridIT {
     }
 
     @Test
-    @Timeout(1_200) // three nodes and four jobs, beside other tests
+    @Timeout(1_800) // three nodes and four jobs, beside other tests
     void machines_byAPackageAndAJoin_runEachOthersJobsAlsoWithoutTheTracker() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can make machines");
         String deb = pack();

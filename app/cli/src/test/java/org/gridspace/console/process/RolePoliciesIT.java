@@ -12,15 +12,18 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
 import org.gridspace.testkit.NeedsSecurityManager;
+import org.gridspace.testkit.SmallClassPath;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tracker, space and worker, each under a security manager with the policy of its role, started by the launcher. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @NeedsSecurityManager
+@ExtendWith(SmallClassPath.class)
 class RolePoliciesIT {
     private Path folder;
     private Unpacked unpacked;

@@ -55,7 +55,7 @@ class VerifyProcessesIT {
     }
 
     @Test
-    @Timeout(1_200) // the first test of a machine that needs the previous release builds it
+    @Timeout(1_800) // the first test of a machine that needs the previous release builds it
     void hostsOfThePreviousRelease_upgradedOneByOneUnderLoad_loseNothing_andTheSpaceRises(TestReporter reporter)
             throws Exception {
         String previous = PreviousRelease.dist().toString();

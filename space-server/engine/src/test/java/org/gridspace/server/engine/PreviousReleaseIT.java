@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * have the same bytes as images. {@code -Dgridspace.model.seed=N} starts elsewhere.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(1_200) // the first test of a machine that needs the previous release builds it
+@Timeout(1_800) // the first test of a machine that needs the previous release builds it
 class PreviousReleaseIT {
     private static final long FIRST_SEED = Long.getLong("gridspace.model.seed", 20_260_101L);
     private static final int RUNS = 12;

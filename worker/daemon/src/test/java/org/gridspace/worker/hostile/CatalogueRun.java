@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.testkit.SmallClassPath;
 import org.gridspace.worker.hostile.Line.Outcome;
 import org.gridspace.worker.sandbox.SandboxLevel;
 
@@ -39,6 +40,7 @@ public final class CatalogueRun {
     public static void main(String[] args) throws Exception {
         PrintStream out = System.out;
         endWithParent();
+        SmallClassPath.apply();
         var run = new CatalogueRun(Path.of(args[0]));
         List<Callable<List<Line>>> grounds = new ArrayList<>();
         if (args.length > 1) {
