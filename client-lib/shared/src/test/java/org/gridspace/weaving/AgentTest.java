@@ -3,6 +3,7 @@ package org.gridspace.weaving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.signature.SignatureVisitor;
 
 /** Programs started with {@code -javaagent:}. */
 class AgentTest {
@@ -64,6 +66,22 @@ class AgentTest {
         Path program =
                 jar(Map.of("Launcher-Agent-Class", Agent.class.getName(), "Main-Class", "Main", "Class-Path", places));
         assertThat(run("-jar", program.toString())).isEqualTo("2 true");
+    }
+
+    @Test
+    void classOfTheWeaversLibrary_loadedFirstByTheProgram_isDefinedOnce() throws Exception {
+        Path agent = jar(Map.of("Premain-Class", Agent.class.getName()));
+        assertThat(run("-javaagent:" + agent, "-cp", classPath(), AsmFirst.class.getName()))
+                .isEqualTo("SignatureVisitor");
+    }
+
+    static final class AsmFirst {
+        private AsmFirst() {}
+
+        public static void main(String[] args) {
+            new PrintWriter(System.out, true, StandardCharsets.UTF_8)
+                    .format("%s", SignatureVisitor.class.getSimpleName());
+        }
     }
 
     private String classPath() {
