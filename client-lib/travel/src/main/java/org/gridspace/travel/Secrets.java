@@ -43,7 +43,8 @@ public final class Secrets {
     private static final Set<String> HARMLESS_HIDDEN_FILES = Set.of(".DS_Store", ".gitignore", ".gitkeep", ".keep");
 
     private static final Pattern SECRET_VALUE = Pattern.compile(
-            "://[^/@\\s:]*+:(?!\\d++[/?#])[^@\\s]{1,256}+@" // user and password in a URL
+            "://[^/@\\s:]*+:[^/@\\s]++@" // user and password in a URL
+                    + "|://[^/@\\s:]*+:(?!\\d++[/?#])[^@\\s]{1,256}+@" // the same with a slash in the password
                     + "|://[^/@\\s:]{16,}+@" // a token in place of the user
                     + "|[?&;](?i:key|pass)="
                     + "|jdbc:oracle:\\w+:[^/@\\s]++/[^@\\s]++@"

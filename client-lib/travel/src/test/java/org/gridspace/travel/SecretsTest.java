@@ -2,11 +2,18 @@ package org.gridspace.travel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
+    @Test
+    void isProperty_urlWithAVeryLongPassword_isOne() {
+        String url = "https://user:" + "x".repeat(2_000) + "@example.org";
+        assertThat(Secrets.isProperty("repo", url)).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
