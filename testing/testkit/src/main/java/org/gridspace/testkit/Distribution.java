@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The jars that the launcher runs, and their class archive. A JVM that starts from them needs about half the processor time. No state. */
+/** The jars that the launcher runs, and their class archive. A JVM starts faster from them. No state. */
 public final class Distribution {
     /** The test queue sets this system property. Under Surefire, a module's tests run before the distribution is built. */
     public static final String IS_BUILT = "gridspace.test.distribution";
 
-    /** Where the build puts it. */
+    /** The folder into which the build puts the distribution. */
     public static final Path FOLDER = Checkout.file("app/cli/target/dist");
 
     /** Its jars. The archive is used only by a JVM whose class path begins with them. */

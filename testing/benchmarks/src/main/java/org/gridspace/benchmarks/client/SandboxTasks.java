@@ -11,7 +11,7 @@ import org.gridspace.worker.sandbox.Child;
 final class SandboxTasks implements Work {
     private static final int NUMBER = 21;
 
-    /** How many times as long as a measurement new children are warmed up. */
+    /** The warm-up of new sandboxes lasts this multiple of one measurement. */
     private static final int WARM_TURNS = 8;
 
     private final Sandboxed sandboxed;

@@ -76,7 +76,7 @@ public record Scale(
         return millis < TimeUnit.SECONDS.toMillis(1) ? 0 : MOST_WARMING_ROUNDS * TURNS;
     }
 
-    /** How many writes a log applies before it is left idle: one for each millisecond of a measurement. */
+    /** Returns the number of writes that warm up a log: one for each millisecond of a measurement. */
     int warmUpWrites() {
         return Math.toIntExact(millis);
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record TestClass(String module, String name, Neighbours neighbours) {
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 
-    /** What may run beside a class, from the strictest rule to none. */
+    /** The rule for other classes that run at the same time as a class. The strictest rule is first. */
     public enum Neighbours {
         /** The class has the tag {@code alone}. */
         NONE,
