@@ -44,6 +44,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- With invokedynamic, each string concatenation generates classes when it first runs, which slows every start. -->
+    <string.concat>inline</string.concat>
     <!-- Options for test JVMs, both under Surefire and in ./gridspace test. These JVMs are too short-lived for the optimizing compiler to pay
          off. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
@@ -73,7 +75,7 @@
     <maven-plugin-tools.version>3.15.1</maven-plugin-tools.version>
     <mima.version>2.4.48</mima.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
     <river.version>2.2.3</river.version>
@@ -233,6 +235,14 @@
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-compile</id> <!-- main code only, not tests -->
+              <configuration>
+                <compilerArgument>-XDstringConcat=${string.concat}</compilerArgument>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -9,6 +9,10 @@
   <artifactId>gridspace-examples</artifactId>
   <description>Example programs that run on the grid</description>
 
+  <properties>
+    <string.concat>indyWithConstants</string.concat> <!-- the compiler's default, as in users' programs -->
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-local</artifactId></dependency>

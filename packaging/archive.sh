@@ -9,7 +9,7 @@ stage=$(mktemp -d)
 trap 'rm -rf "$stage"' EXIT
 
 mkdir -p "$stage/$name/bin"
-cp "$root/gridspace" "$root/gridspace.cmd" "$stage/$name/bin/"
+cp "$root/gridspace" "$root/gridspace.cmd" "$root/packaging/share-classes.sh" "$stage/$name/bin/"
 cp -a "$dist/lib" "$dist/codebase" "$dist/peers" "$dist/policy" "$dist/runtime-image" "$dist/tools" "$stage/$name/"
 cp -r "$root/README.md" "$root/CONTRIBUTING.md" "$root/LICENSE" "$root/NOTICE" "$root/docs" "$stage/$name/"
 install -D -m 644 "$root/examples/raytracer/raytracer.png" "$stage/$name/examples/raytracer/raytracer.png"    # shown in the README

@@ -14,8 +14,6 @@
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-codec</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-shared</artifactId></dependency>
-    <!-- Only for shipping the state of tasks that log through SLF4J. Applications provide their own version, 1.7 or 2. -->
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -28,6 +28,7 @@ public class UseClassGraph {
                         return found.getAllClasses().getNames();
                     }
                 },
-                () -> new ClassGraph().getClasspath().contains("classgraph"));
+                () -> new ClassGraph().getModulePathInfo(),
+                info -> info.patchModules);
     }
 }

@@ -21,9 +21,14 @@ public class UseWeka {
         return examples;
     }
 
-    static Object work() throws Exception {
+    static J48 train() throws Exception {
         J48 tree = new J48();
         tree.buildClassifier(examples());
+        return tree;
+    }
+
+    static Object work() throws Exception {
+        J48 tree = train();
         Instance unknown = new DenseInstance(1, new double[] {15, Utils.missingValue()});
         unknown.setDataset(examples());
         return tree.classifyInstance(unknown) + " " + tree;
@@ -31,7 +36,6 @@ public class UseWeka {
 
     public static void main(String[] args) throws Exception {
         Instances captured = examples();
-        Pool.library(
-                UseWeka::work, () -> captured.meanOrMode(0), () -> examples().get(3));
+        Pool.library(UseWeka::work, () -> captured.meanOrMode(0), UseWeka::train);
     }
 }

@@ -18,6 +18,9 @@ public class UseZstd {
     public static void main(String[] args) throws Exception {
         ZstdDictCompress captured = new ZstdDictCompress(TEXT, 5);
         Pool.library(
-                UseZstd::work, () -> Zstd.compress("grid grid".getBytes(), captured).length, () -> Zstd.compress(TEXT));
+                UseZstd::work,
+                () -> Zstd.compress("grid grid".getBytes(), captured).length,
+                () -> new com.github.luben.zstd.ZstdFrameProgression(9, 9, 4, 4, 0, 1),
+                progress -> progress.getProduced());
     }
 }

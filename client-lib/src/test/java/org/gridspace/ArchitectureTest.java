@@ -39,18 +39,6 @@ class ArchitectureTest extends ArchitectureRules {
                 .check(classesToCheck());
     }
 
-    /** This keeps the legacy package easy to remove. */
-    @Test
-    void packerOfFormerTimes_isUsedByTheGridOnly() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackages("org.gridspace.former..", "org.gridspace.grid..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("org.gridspace.former..")
-                .check(classesToCheck());
-    }
-
     @Test
     void sessions_inTheLibrary_areUsedByTheirClientsOnly() {
         noClasses()

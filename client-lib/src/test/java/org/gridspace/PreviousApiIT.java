@@ -10,6 +10,7 @@ import japicmp.filter.ClassFilter;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
+import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.File;
 import java.io.IOException;
@@ -103,7 +104,11 @@ class PreviousApiIT {
         options.setNewClassPath(newClassPath);
         options.getFilters().getIncludes().add((ClassFilter)
                 type -> LINKED_BY_PROGRAMS.matcher(type.getName()).matches() && isAccessible(type));
-        return new JarArchiveComparator(options).compare(clientJars(oldClassPath), clientJars(newClassPath));
+        List<JApiClass> types =
+                new JarArchiveComparator(options).compare(clientJars(oldClassPath), clientJars(newClassPath));
+        // The comparator also reports package-private members, which programs cannot link to.
+        new OutputFilter(Options.newDefault()).filter(types);
+        return types;
     }
 
     /** A public type inside a package-private one is out of a program's reach. */
@@ -139,6 +144,7 @@ class PreviousApiIT {
 
     private static List<String> fields(Class<?> type) {
         return Arrays.stream(type.getFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers())) // constants are not part of an entry
                 .map(field -> field.getDeclaringClass().getName() + " "
                         + field.getType().getName() + " " + field.getName())
                 .sorted()

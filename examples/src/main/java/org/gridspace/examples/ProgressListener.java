@@ -4,7 +4,7 @@ package org.gridspace.examples;
 @FunctionalInterface
 public interface ProgressListener {
     /**
-     * Reports progress. Called on the thread that runs the job: once before the first step, and then after each step
+     * Reports progress. Called on the thread that runs the job: once before the first step, and then repeatedly
      * until all steps are complete.
      *
      * @param done the number of completed steps

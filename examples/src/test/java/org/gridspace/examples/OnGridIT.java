@@ -65,7 +65,7 @@ class OnGridIT {
         String printed = run("primes", (done, total) -> steps.add(done), "--limit", "1e8");
 
         assertThat(printed).isEqualTo("primes<=100000000: 5761455" + System.lineSeparator());
-        assertThat(steps).isSorted().startsWith(0L).endsWith(64L);
+        assertThat(steps).isSorted().startsWith(0L).endsWith(96L);
     }
 
     @Test

@@ -39,14 +39,14 @@ import org.gridspace.discovery.RiverConfiguration;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.TrackerChoice;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.keys.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configures and runs the Reggie lookup service of a tracker, lists the tracker as a grid member, and reacts to the
- * actions of administrators. Thread-safe.
+ * Configures and runs a tracker's Jini lookup service (Apache River's Reggie), lists the tracker as a grid member, and
+ * reacts to the actions of administrators. Thread-safe.
  */
 final class LookupService implements EmbeddedRegistrar.Administered {
     private static final Logger LOG = System.getLogger(LookupService.class.getName());
@@ -107,8 +107,11 @@ final class LookupService implements EmbeddedRegistrar.Administered {
             Runnable destroyed)
             throws IOException {
         var service = new LookupService(config.host(), sockets, http, destroyed);
-        EmbeddedRegistrar reggie =
-                EmbeddedRegistrar.start(settings(config, sockets, registrations), registrations != null, service);
+        EmbeddedRegistrar reggie = EmbeddedRegistrar.start(
+                settings(config, sockets, registrations),
+                registrations != null,
+                service,
+                new MemberRegistrationPolicy(config.identity().credentials()));
         reggie.setMemberGroups(config.groups().toArray(String[]::new));
         service.describe(reggie);
         service.reggie = reggie;
@@ -123,10 +126,10 @@ final class LookupService implements EmbeddedRegistrar.Administered {
         Map<String, Object> entries = new HashMap<>();
         entries.put(
                 REGGIE + "serverExporter",
-                JeriExport.on(config.host(), "notify"::equals, LookupService::requireAllowed));
-        // Share one method reference: Java 17 crashes when it archives two equal ones for an interface compiled for
+                JeriExport.on(config.host(), "notify"::equals, LookupService::requireAllowed, config.identity()));
+        // Share one lambda: Java 17 crashes when it archives two equal ones for an interface compiled for
         // Java 5.
-        ProxyPreparer guarding = LookupService::guarded;
+        ProxyPreparer guarding = listener -> guarded(listener, config.identity());
         entries.put(REGGIE + "listenerPreparer", guarding);
         entries.put(REGGIE + "recoveredListenerPreparer", guarding);
         entries.put(REGGIE + "serverSocketFactory", sockets.incoming());
@@ -137,7 +140,9 @@ final class LookupService implements EmbeddedRegistrar.Administered {
         entries.put(
                 REGGIE + "multicastInterfaces", hasIpv4(nic) ? new NetworkInterface[] {nic} : new NetworkInterface[0]);
         entries.put(REGGIE + "multicastAnnouncementInterval", ANNOUNCEMENT_MILLIS);
-        entries.put(REGGIE + "discoveryManager", TrackerChoice.none(config.host(), config.insecureNetwork()));
+        entries.put(
+                REGGIE + "discoveryManager",
+                TrackerChoice.none(config.host(), config.insecureNetwork(), config.identity()));
         entries.put(REGGIE + "recoveredLocatorPreparer", (ProxyPreparer) locator -> allowed(locator, config));
         entries.put(
                 REGGIE + "discoveryConstraints",
@@ -162,9 +167,11 @@ final class LookupService implements EmbeddedRegistrar.Administered {
     }
 
     /** Wraps an untrusted listener so that its replies are filtered. */
-    private static Object guarded(Object listener) throws RemoteException {
-        var stub = (RemoteEventListener) listener;
-        if (ProcessCredentials.ofProcess() != null && !JeriReference.isForMembers(stub)) {
+    private static Object guarded(Object listener, Identity identity) throws RemoteException {
+        // A listener that Reggie has recovered from its log has no identity yet.
+        RemoteEventListener stub =
+                JeriReference.as(identity, (RemoteEventListener) listener, RemoteEventListener.class);
+        if (identity.isMember() && !JeriReference.isForMembers(stub)) {
             throw new RemoteException("a secured tracker does not call listeners over unencrypted connections;"
                     + " export the listener with org.gridspace.jeri.GuardedExport");
         }
@@ -181,7 +188,8 @@ final class LookupService implements EmbeddedRegistrar.Administered {
                 List.of(new TrackerAddress(named.getHost(), named.getPort())),
                 List.of(),
                 config.host(),
-                config.insecureNetwork());
+                config.insecureNetwork(),
+                config.identity());
         return locator;
     }
 

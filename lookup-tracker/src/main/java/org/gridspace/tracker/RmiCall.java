@@ -26,8 +26,9 @@ import net.jini.io.MarshalOutputStream;
 import org.gridspace.discovery.JiniFilter;
 
 /**
- * Calls a remote object with the Java RMI wire protocol (chapter 10 of the RMI specification) and filters the
- * deserialization of any exception that it throws. The JDK's own stubs do not accept such a filter. Immutable.
+ * Calls a remote object with the Java RMI wire protocol (chapter 10 of the RMI specification) and applies a
+ * deserialization filter to any exception that the object throws. The JDK's own stubs do not accept such a filter.
+ * Immutable.
  *
  * @param host the host on which the object listens
  * @param port the TCP port of the object

@@ -13,8 +13,8 @@ import net.jini.core.event.UnknownEventException;
 
 /**
  * Wraps an event listener that was exported through Java RMI, and calls it with {@link RmiCall} instead of through its
- * stub. The stub is still kept, so that the listener's process knows that the listener is in use, and this object is
- * serialized as the stub. Immutable.
+ * RMI stub. The stub is still kept, so that the listener's process knows that the listener is in use. Serializing this
+ * wrapper writes the stub instead. Immutable.
  */
 final class RmiListener implements RemoteEventListener, Serializable {
     private static final long serialVersionUID = 1L;

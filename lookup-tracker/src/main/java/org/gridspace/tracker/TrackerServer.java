@@ -24,19 +24,23 @@ import org.gridspace.discovery.Registrations;
 import org.gridspace.discovery.RiverLogging;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.CertificateService;
+import org.gridspace.keys.Identity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a tracker: a Reggie lookup service that is found by unicast and multicast discovery, and its HTTP pages. All
- * sockets are bound to the configured host. Nothing that members register is ever deserialized. Thread-safe.
+ * Runs a tracker, which consists of a Jini lookup service (Apache River's Reggie) and its HTTP pages. Clients find the
+ * tracker by unicast or multicast discovery. All sockets are bound to the configured host. Nothing that members
+ * register is ever deserialized. Thread-safe.
  *
- * <p>In a secured grid, members may register and look up, and members with the admin role may administer the tracker.
- * In an unsecured grid, anyone who can reach the tracker may do all of this.
+ * <p>In a secured grid, members may look up services and may register within the limits of
+ * {@link MemberRegistrationPolicy}, and members with the admin role may administer the tracker. In an unsecured grid,
+ * anyone who can reach the tracker may look up, register and administer.
  */
 public final class TrackerServer implements AutoCloseable {
     private static final Logger LOG = System.getLogger(TrackerServer.class.getName());
 
     private final LookupService service;
+    private final Identity identity;
     private final @Nullable URI http;
     private final Deque<CloseAction> closeActions;
     private final CountDownLatch closed;
@@ -47,8 +51,13 @@ public final class TrackerServer implements AutoCloseable {
     }
 
     private TrackerServer(
-            LookupService service, @Nullable URI http, Deque<CloseAction> closeActions, CountDownLatch closed) {
+            LookupService service,
+            Identity identity,
+            @Nullable URI http,
+            Deque<CloseAction> closeActions,
+            CountDownLatch closed) {
         this.service = service;
+        this.identity = identity;
         this.http = http;
         this.closeActions = closeActions;
         this.closed = closed;
@@ -84,7 +93,7 @@ public final class TrackerServer implements AutoCloseable {
     private static TrackerServer start(
             TrackerConfig config, @Nullable CertificateService desk, Deque<CloseAction> closeActions)
             throws IOException {
-        TrackerSockets sockets = new TrackerSockets(config.host(), config.port(), desk);
+        TrackerSockets sockets = new TrackerSockets(config.host(), config.port(), config.identity(), desk);
         closeActions.push(sockets::close);
         LocalHttp http = config.httpPort() != 0 || canServe() ? http(config, closeActions) : null;
         Path registrations = null;
@@ -106,7 +115,7 @@ public final class TrackerServer implements AutoCloseable {
         LOG.log(
                 Level.INFO,
                 "Tracker started at " + service.address() + ", HTTP server " + uri + ", groups " + config.groups());
-        return new TrackerServer(service, uri, closeActions, closed);
+        return new TrackerServer(service, config.identity(), uri, closeActions, closed);
     }
 
     /** Shuts down on another thread after an administrator has destroyed the lookup service. */
@@ -129,7 +138,7 @@ public final class TrackerServer implements AutoCloseable {
     }
 
     private static LocalHttp http(TrackerConfig config, Deque<CloseAction> closeActions) throws IOException {
-        LocalHttp http = LocalHttp.start(config.host(), config.httpPort());
+        LocalHttp http = LocalHttp.start(config.host(), config.httpPort(), config.identity());
         closeActions.push(http::close);
         for (CodebaseJar jar : jars()) {
             closeActions.push(jar.publish(http)::close);
@@ -179,7 +188,7 @@ public final class TrackerServer implements AutoCloseable {
                 trackers.stream().filter(other -> !other.equals(address())).toList();
         if (!others.isEmpty()) {
             MemberInfo self = service.info(service.registrar());
-            var network = new GridNetwork(others, List.of(), GridNetwork.LOOPBACK, insecureNetwork);
+            var network = new GridNetwork(others, List.of(), GridNetwork.LOOPBACK, insecureNetwork, identity);
             GridMember member = GridMember.join(network, self, service.registrar());
             synchronized (closeActions) {
                 closeActions.push(member::close);

@@ -10,21 +10,22 @@ import javax.net.ServerSocketFactory;
 import javax.net.SocketFactory;
 import org.gridspace.discovery.LocalHttp;
 import org.gridspace.keys.CertificateService;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.MemberServerSocket;
-import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the sockets of a registrar and binds them all to one address. The listening socket is bound before the
- * registrar starts, and is replaced when the registrar moves to another port. Outgoing sockets are bound to the same
- * address, so that a multicast request cannot make the registrar connect from a more widely reachable one. Thread-safe.
+ * Creates the sockets of a tracker's lookup service (the registrar) and binds them all to one address. The listening
+ * socket is bound before the registrar starts, and is replaced when the registrar moves to another port. Outgoing
+ * sockets are bound to the same address, so that a multicast request cannot make the registrar connect from a more
+ * widely reachable address. Thread-safe.
  */
 final class TrackerSockets {
     private static final int BACKLOG = 128;
 
     private final InetAddress host;
-    private final @Nullable MemberCredentials keys = ProcessCredentials.ofProcess();
+    private final @Nullable MemberCredentials keys;
     private final @Nullable CertificateService desk;
     private volatile ServerSocket listening;
     private boolean taken; // guarded by this
@@ -34,7 +35,8 @@ final class TrackerSockets {
      *
      * @throws BindException if the port is in use; the message names the host and the port
      */
-    TrackerSockets(String host, int port, @Nullable CertificateService desk) throws IOException {
+    TrackerSockets(String host, int port, Identity identity, @Nullable CertificateService desk) throws IOException {
+        this.keys = identity.credentials();
         this.desk = desk;
         this.host = InetAddress.getByName(host);
         listening = listen(port);
@@ -103,7 +105,8 @@ final class TrackerSockets {
         @Override
         public Socket createSocket() throws IOException {
             if (keys != null) {
-                throw new IOException("a secured tracker does not open connections to answer multicast requests");
+                throw new IOException(
+                        "a secured tracker does not open connections to answer multicast requests; give clients the tracker's address instead");
             }
             Socket socket = new Socket();
             socket.bind(new InetSocketAddress(host, 0));

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.gridspace.disk.UserFolder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -201,6 +202,8 @@ final class FilePermissionValidator {
         own.add(System.getProperty("java.home"));
         own.add(System.getProperty("gridspace.sandbox.image", ""));
         own.add(file);
+        own.add(UserFolder.cache().toString()); // runtime images and the code of other jobs
+        own.add(UserFolder.systemCache().toString());
         for (String place : own) {
             try {
                 Path used = Path.of(place).toAbsolutePath().normalize();

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of parsing a policy file, which may contain errors. Immutable except for the problems, to which later
- * stages add.
+ * The grants and the errors that were found while parsing a policy file. Immutable, except that later stages can add
+ * problems.
  *
  * @param problems the problems found so far
  * @param grants the grants that could be parsed

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A policy compiled as if all its paths existed, for inspecting it on another machine or before the paths are created.
- * Immutable.
+ * A policy compiled as if all its paths existed, so that it can be inspected on another machine or before the paths are
+ * created. Immutable.
  *
  * @param profile the profile that results if all paths exist
  * @param absent the paths that do not exist on this machine, sorted; a sandbox cannot start while any is missing

@@ -9,7 +9,7 @@ import org.gridspace.common.ByteSizes;
 import org.gridspace.common.DurationParser;
 
 /**
- * A resource that a {@link ResourcePermission} can limit, such as memory or CPU time. Each resource has a name in
+ * A resource, such as memory or CPU time, that a {@link ResourcePermission} can limit. Each resource has a name in
  * policy files, a unit, a minimum, a maximum and a default.
  */
 public enum Resource {

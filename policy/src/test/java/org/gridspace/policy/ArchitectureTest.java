@@ -13,7 +13,12 @@ class ArchitectureTest extends ArchitectureRules {
                 .resideInAPackage("org.gridspace.policy..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.jspecify..", "org.gridspace.common", "org.gridspace.policy..")
+                .resideInAnyPackage(
+                        "java..",
+                        "org.jspecify..",
+                        "org.gridspace.common",
+                        "org.gridspace.disk",
+                        "org.gridspace.policy..")
                 .check(classesToCheck());
     }
 }

@@ -81,6 +81,7 @@ class SandboxProfileTest {
                 "java.io.FilePermission \"-\", \"read\"",
                 "java.io.FilePermission \"/tmp/-\", \"read,write\"",
                 "java.io.FilePermission \"/tmp/gridspace-sandbox-1-2-x/-\", \"write\"",
+                "java.io.FilePermission \"/var/cache/-\", \"write\"",
                 "java.io.FilePermission \"/var/lib\", \"read\"",
                 "java.io.FilePermission \"/srv/./x\", \"read\"",
                 "java.io.FilePermission \"/srv\", \"read,,write\"",

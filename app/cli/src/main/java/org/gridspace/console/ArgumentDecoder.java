@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Recovers command-line arguments that the JVM could not decode. The JVM decodes arguments with the locale's encoding
- * and loses non-ASCII characters if the locale has none, as in containers and under cron. An entry would then be stored
- * or looked up under the wrong name.
+ * and loses non-ASCII characters if that encoding cannot represent them, as in containers and under cron. An entry
+ * would then be stored or looked up under the wrong name.
  */
 final class ArgumentDecoder {
     /** The character that a decoder substitutes for bytes that it cannot decode. */

@@ -18,9 +18,9 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 
 /**
- * Loads the classes that typical commands need, so that the build can store them in a class data sharing archive that
- * speeds up startup ({@code packaging/share-classes.sh}). Runs a tracker, a durable space, a worker, a job and some
- * short commands in one JVM, on loopback.
+ * Loads the classes that typical commands need. The build stores these classes in a class data sharing archive, which
+ * speeds up startup ({@code packaging/share-classes.sh}). Runs a tracker, a durable space, a worker, an embedded grid,
+ * jobs and some short commands in one JVM, on loopback.
  */
 public final class ClassArchiveTraining {
     private static final String SPACE = "training";
@@ -50,6 +50,7 @@ public final class ClassArchiveTraining {
     /** Returns the result of the job. */
     private List<String> run(Path data) throws Exception {
         command("keys", "init", SPACE);
+        runLocally();
         String uri = service("tracker", "--port", "0", "--http", "0", "--groups", group)
                 .get(3);
         String tracker = uri.substring("jini://".length());
@@ -63,6 +64,14 @@ public final class ClassArchiveTraining {
             List<String> result = job.submit(() -> List.of(SPACE)).get();
             command(withTracker(tracker, "jobs"));
             return result;
+        }
+    }
+
+    /** Runs a job on an embedded grid, whose worker process records an archive of its own when the grid closes. */
+    private List<String> runLocally() throws InterruptedException, ExecutionException {
+        try (Grid grid = Grid.local(1);
+                GridExecutor job = grid.executor(SPACE)) {
+            return job.submit(() -> List.of(SPACE)).get();
         }
     }
 

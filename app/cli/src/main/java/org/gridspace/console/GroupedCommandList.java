@@ -8,7 +8,7 @@ import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Renders the command list of {@code gridspace help} in groups by audience. */
+/** Renders the command list of {@code gridspace help}, grouped by purpose. */
 final class GroupedCommandList {
     /** The groups in display order. Every top-level command must be in exactly one group. */
     static final List<Group> GROUPS = List.of(

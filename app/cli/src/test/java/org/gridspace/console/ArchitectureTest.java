@@ -1,5 +1,6 @@
 package org.gridspace.console;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,16 +30,22 @@ class ArchitectureTest extends ArchitectureRules {
     private static final String IN_THE_SANDBOX = "runs in the sandbox, on its own job's bytes";
     private static final String OWN_BYTES = "reads what this process, or one that it has started, has written";
     private static final Map<String, String> WITHOUT_FILTER = Map.of(
-            "child.JobObjectInputStream", IN_THE_SANDBOX,
-            "child.grid.StateSerializer$ContextObjectInputStream", IN_THE_SANDBOX,
-            "parcel.Parcel", IN_THE_SANDBOX,
-            "parcel.Fetched", IN_THE_SANDBOX,
-            "child.Preloader", OWN_BYTES,
-            "codec.rmi.RemoteObject", OWN_BYTES,
-            "verify.client.ClientProgram", OWN_BYTES,
-            "verify.processes.ClientProcessHandle", OWN_BYTES,
-            "graph.CustomObjectInput", "reads no stream: it hands on what the graph's reader has let through",
-            "code.result.LoaderObjectInputStream", "is given its filter by whoever reads a result");
+            "child.grid.CheckpointAndSubtaskSerializer$ContextObjectInputStream",
+            IN_THE_SANDBOX,
+            "child.Preloader",
+            OWN_BYTES,
+            "codec.rmi.RemoteObject",
+            OWN_BYTES,
+            "verify.client.ClientProgram",
+            OWN_BYTES,
+            "verify.processes.ClientProcessHandle",
+            OWN_BYTES,
+            "jeri.IdentityInputStream",
+            "reads the replies of a tracker; for other input, a subclass sets a filter",
+            "graph.CustomObjectInput",
+            "reads no stream: it hands on what the graph's reader has let through",
+            "travel.LoaderObjectInputStream",
+            "runs in the sandbox, or is given a filter by its subclass");
 
     @Override
     protected JavaClasses classesToCheck() {
@@ -74,6 +81,15 @@ class ArchitectureTest extends ArchitectureRules {
             }
         }
         assertThat(unfiltered).containsExactlyInAnyOrderElementsOf(WITHOUT_FILTER.keySet());
+    }
+
+    @Test
+    void defaultCredentials_areUsedByEntryPointsOnly() {
+        classes()
+                .that()
+                .resideOutsideOfPackages(NOT_THE_PRODUCT)
+                .should(new DefaultCredentialsRule())
+                .check(product());
     }
 
     @Test

@@ -115,7 +115,8 @@ public final class EachRight {
                     .get()
                     .lastEntry();
         }
-        allow(EnumSet.complementOf(EnumSet.of(missing)).stream()
+        // The right run-jobs would also allow transferring large values, and none of these operations needs it.
+        allow(EnumSet.complementOf(EnumSet.of(missing, Right.RUN_JOBS)).stream()
                 .map(Right::toString)
                 .collect(Collectors.joining(" ")));
         var failed = new ArrayList<String>();

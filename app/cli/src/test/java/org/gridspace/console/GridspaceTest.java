@@ -125,7 +125,7 @@ class GridspaceTest {
 
     static Stream<Arguments> misusesOfTheRest() {
         return Stream.of(
-                Arguments.of("policy", "gridspace policy: missing subcommand: explain"),
+                Arguments.of("policy", "gridspace policy: missing subcommand; run `gridspace policy explain`"),
                 Arguments.of(
                         "policy explian x", "gridspace policy: unknown command 'explian'; available commands: explain"),
                 Arguments.of(
@@ -139,7 +139,9 @@ class GridspaceTest {
                 Arguments.of("bench --max-entries 0", "gridspace bench: --max-entries 0: must be at least 1"),
                 Arguments.of(
                         "bench --without blitz",
-                        "gridspace bench: --without blitz: must be outrigger, outrigger-flat, redis or tcp"),
+                        "gridspace bench: --without blitz: must be one of outrigger, outrigger-flat, redis, tcp,"
+                                + " gridspace, local, threads, hazelcast, ignite, dask, ray"),
+                Arguments.of("bench --size 0", "gridspace bench: --size 0.0: must be greater than 0 and at most 100"),
                 Arguments.of("read a", "gridspace read: missing CLASS"),
                 Arguments.of("read a C x", "gridspace read: 'x' is not of the form field=type:value"),
                 Arguments.of("take a C x=5", "gridspace take: 'x=5' is not of the form field=type:value"),

@@ -7,11 +7,12 @@ import java.util.logging.LogManager;
 import java.util.logging.Logger;
 
 /**
- * Limits Gridspace's logging to warnings and errors in programs that have not configured logging. Without this, the
- * informational messages of an embedded grid would appear on the program's terminal. Any logging configuration takes
- * precedence.
+ * Limits Gridspace's logging to warnings and errors in programs that have not configured logging. Without this limit,
+ * the informational messages of an embedded grid would appear on the program's terminal. Any logging configuration
+ * takes precedence.
  *
- * <p>The only state is a strong reference to the logger, without which its level would be lost to garbage collection.
+ * <p>The only state is a strong reference to the logger. Otherwise the logger could be garbage collected and lose its
+ * level.
  */
 final class DefaultLogLevel {
     private static final Logger GRIDSPACE_LOGGER = Logger.getLogger("org.gridspace");

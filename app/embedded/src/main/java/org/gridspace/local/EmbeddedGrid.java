@@ -3,29 +3,39 @@ package org.gridspace.local;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClients;
+import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.ForwardingGrid;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.HostedGrid;
 import org.gridspace.grid.LocalOptions;
-import org.gridspace.server.host.SpaceHost;
-import org.gridspace.server.host.SpaceHostConfig;
-import org.gridspace.server.host.SpaceNameTakenException;
-import org.gridspace.tracker.TrackerConfig;
-import org.gridspace.tracker.TrackerServer;
+import org.gridspace.grid.MasterWarmUp;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
+import org.gridspace.server.net.ConnectionLimits;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.server.transaction.ParticipantAddressStore;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A complete grid owned by this process: the tracker and the space run in this process, and the workers run as separate
- * processes that sandbox their tasks.
+ * A complete grid owned by this process. The space runs in this process, and one worker process runs the tasks. Each
+ * slot of the worker uses a separate sandbox process.
  *
- * <p>The grid is bound to the loopback interface and uses its own discovery group, so that unrelated workers cannot
- * find it by multicast. A worker that dies is replaced. Closing the grid stops all of its parts. The workers also exit
+ * <p>The grid is bound to the loopback interface. It has no tracker until {@link #uri} or {@link #network} is called.
+ * If the worker process dies, it is replaced. Closing the grid stops all of its parts. The worker process also exits
  * when this process exits, for whatever reason.
  *
  * <p>Thread-safe.
@@ -34,22 +44,21 @@ public final class EmbeddedGrid extends ForwardingGrid {
     private static final Logger LOG = System.getLogger(EmbeddedGrid.class.getName());
     private static final String SPACE = "local";
 
+    private final Identity identity;
     private final TemporaryJarCopies jars;
-    private final TrackerServer tracker;
-    private final WorkerProcessPool workers;
-    private final SpaceHost space;
+    private final SupervisedWorker worker;
+    private final SpaceServer space;
     private final HostedGrid grid;
+    private final Object trackerLock = new Object();
+    private @Nullable OnDemandTracker tracker; // guarded by trackerLock, as is the next field
+    private boolean closed;
 
     private EmbeddedGrid(
-            TemporaryJarCopies jars,
-            TrackerServer tracker,
-            WorkerProcessPool workers,
-            SpaceHost space,
-            HostedGrid grid) {
+            Identity identity, TemporaryJarCopies jars, SupervisedWorker worker, SpaceServer space, HostedGrid grid) {
         super(grid);
+        this.identity = identity;
         this.jars = jars;
-        this.tracker = tracker;
-        this.workers = workers;
+        this.worker = worker;
         this.space = space;
         this.grid = grid;
     }
@@ -58,7 +67,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
      * Starts an embedded grid. Tasks can be submitted as soon as this method returns, although the workers may still be
      * starting. If no worker can run on this machine, tasks fail with a {@link GridUnavailable} that gives the reason.
      *
-     * @param workers the number of worker processes, at least 1
+     * @param workers the number of tasks that run at a time, at least 1
      * @throws GridUnavailable if the grid cannot be started
      */
     public static EmbeddedGrid start(int workers) {
@@ -71,50 +80,128 @@ public final class EmbeddedGrid extends ForwardingGrid {
      * @throws GridUnavailable if the grid cannot be started
      */
     public static EmbeddedGrid start(LocalOptions options) {
+        Identity identity = ProcessCredentials.forNetwork(false);
         try (var started = new StartupRollback()) {
+            // The space, the worker process and the master's own code each take a while to load, so they do it in
+            // parallel.
+            CompletableFuture<SpaceServer> starting = CompletableFuture.supplyAsync(
+                    () -> startSpace(identity), task -> DaemonThreads.start("gridspace-local-start", task));
+            AutoCloseable stopSpace = () -> starting.thenAccept(SpaceServer::close);
+            started.register(stopSpace);
             TemporaryJarCopies jars = started.register(new TemporaryJarCopies());
-            List<String> groups = List.of("gridspace-local-" + UUID.randomUUID());
-            TrackerServer tracker = started.register(
-                    TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, groups, false)));
-            WorkerProcessPool fleet = started.register(
-                    WorkerProcessPool.start(options.workers(), WorkerCommandLine.of(tracker.address(), options, jars)));
-            var network = new GridNetwork(List.of(tracker.address()), groups, GridNetwork.LOOPBACK, false);
-            SpaceHost space = started.register(SpaceHost.start(new SpaceHostConfig(SPACE, network, 0, 0)));
-            HostedGrid grid = started.register(HostedGrid.connect(new RemoteSpace(space.address()), network));
+            List<Path> classPath = WorkerClassPath.find(jars);
+            WorkerClassArchive archive =
+                    jars.isEmpty() ? WorkerClassArchive.of(classPath).orElse(null) : null;
+            SupervisedWorker worker =
+                    started.register(new SupervisedWorker(WorkerCommandLine.of(options, classPath, identity), archive));
+            worker.start();
+            MasterWarmUp.start();
+            SpaceServer space = starting.join();
+            worker.serve(space.address());
+            HostedGrid grid = started.register(
+                    HostedGrid.withWorkers(new RemoteSpace(space.address(), null, identity), worker::members));
             started.commit();
-            fleet.anyReady().exceptionally(failure -> {
+            worker.ready().exceptionally(failure -> {
                 grid.breakOff(noWorker(failure));
                 return "";
             });
-            return new EmbeddedGrid(jars, tracker, fleet, space, grid);
-        } catch (IOException | SpaceNameTakenException e) {
-            throw new GridUnavailable("cannot start the embedded grid: " + e.getMessage(), e);
+            return new EmbeddedGrid(identity, jars, worker, space, grid);
+        } catch (IOException e) {
+            throw cannotStart(e);
+        } catch (CompletionException e) {
+            throw cannotStart(Objects.requireNonNullElse(e.getCause(), e));
         }
     }
 
-    /** Returns the address that other programs on this machine can pass to {@link Grid#connect}. */
-    public String uri() {
-        return "jini://" + tracker.address() + "/" + SPACE;
+    private static GridUnavailable cannotStart(Throwable cause) {
+        return new GridUnavailable("cannot start the embedded grid: " + cause.getMessage(), cause);
     }
 
-    /** Returns network settings that contain only this grid's tracker, for tools that inspect the grid. */
-    public GridNetwork network() {
-        return GridNetwork.loopback(tracker.address());
+    private static SpaceServer startSpace(Identity identity) {
+        var config = new SpaceServerConfig(
+                SPACE,
+                GridNetwork.LOOPBACK,
+                0,
+                UUID.randomUUID(),
+                ConnectionLimits.standard(),
+                false,
+                null,
+                ParticipantAddressStore.none(),
+                identity);
+        try {
+            return SpaceServer.start(config);
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
     }
 
     /**
-     * Returns the worker processes that are currently running. A worker that has died is missing until it is replaced.
+     * Returns the address that other programs on this machine can pass to {@link Grid#connect}.
+     *
+     * @throws GridUnavailable if the grid's tracker, which the first call starts, cannot be started
+     */
+    public String uri() {
+        return "jini://" + trackerAddress() + "/" + SPACE;
+    }
+
+    /**
+     * Returns network settings that contain only this grid's tracker, for tools that inspect the grid.
+     *
+     * @throws GridUnavailable if the tracker, which the first call starts, cannot be started
+     */
+    public GridNetwork network() {
+        return GridNetwork.loopback(identity, trackerAddress());
+    }
+
+    private TrackerAddress trackerAddress() {
+        synchronized (trackerLock) {
+            if (tracker == null) {
+                tracker = startTracker();
+            }
+            return tracker.address();
+        }
+    }
+
+    private OnDemandTracker startTracker() {
+        if (closed) {
+            throw new GridUnavailable("the embedded grid is closed");
+        }
+        try {
+            OnDemandTracker started = OnDemandTracker.start(space, identity);
+            Runnable listWorker = () -> {
+                synchronized (trackerLock) {
+                    started.list(worker.members());
+                }
+            };
+            worker.onChange(listWorker);
+            listWorker.run();
+            started.awaitRegistered();
+            return started;
+        } catch (IOException e) {
+            throw new GridUnavailable("cannot start the tracker of the embedded grid: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns the worker processes that are currently running: the one process that holds all slots, or none between
+     * its death and its replacement.
      */
     public List<ProcessHandle> workers() {
-        return workers.handles();
+        ProcessHandle process = worker.handle();
+        return process != null && process.isAlive() ? List.of(process) : List.of();
+    }
+
+    /** Returns the worker's description, such as its sandbox level, or empty while it is starting or being replaced. */
+    public Optional<MemberInfo> workerInfo() {
+        return worker.members().stream().findFirst();
     }
 
     /**
-     * Returns a future that completes when a worker is ready and registered, or fails with {@link GridUnavailable} if
+     * Returns a future that completes when a worker is ready, or fails with {@link GridUnavailable} if
      * no worker can run on this machine. Jobs can be submitted before it completes.
      */
     public CompletableFuture<Void> ready() {
-        return workers.anyReady().handle((line, failure) -> {
+        return worker.ready().handle((line, failure) -> {
             if (failure != null) {
                 throw noWorker(failure);
             }
@@ -129,11 +216,16 @@ public final class EmbeddedGrid extends ForwardingGrid {
     @Override
     public void close() {
         grid.close();
-        workers.close();
+        worker.close();
         grid.forgetSpace();
         endSession();
+        synchronized (trackerLock) {
+            closed = true;
+            if (tracker != null) {
+                tracker.close();
+            }
+        }
         space.close();
-        tracker.close();
         try {
             jars.close();
         } catch (IOException e) {
@@ -147,9 +239,12 @@ public final class EmbeddedGrid extends ForwardingGrid {
     /** Closes the session that this process's proxies share, which would otherwise report that its space is gone. */
     private void endSession() {
         try {
-            SpaceClients.shared(space.address()).close();
+            SpaceClients.shared(space.address(), identity).close();
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "there is no session with the embedded space to close", e);
+            LOG.log(
+                    Level.DEBUG,
+                    "the embedded grid is stopping without an open connection to its space; nothing needs to be disconnected",
+                    e);
         }
     }
 }

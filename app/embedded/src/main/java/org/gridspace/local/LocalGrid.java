@@ -5,7 +5,7 @@ import org.gridspace.grid.LocalGridProvider;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.local.inprocess.InProcessGrid;
 
-/** The service provider behind {@code Grid.local} and {@code Grid.inProcess}. */
+/** Implements {@code Grid.local} and {@code Grid.inProcess}, which find this class as a service provider. */
 public final class LocalGrid implements LocalGridProvider {
     @Override
     public Grid start(int workers) {

@@ -5,12 +5,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.keys.Identity;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.vocabulary.HostPort;
+import org.gridspace.worker.sandbox.SandboxLocation;
 
 /**
  * Generates the sandbox policy for the tasks of an embedded grid. As in a thread pool, tasks may do anything that stays
@@ -24,21 +27,24 @@ final class LocalTaskPolicy {
     private static final long NATIVE_MEMORY_BYTES = 512 * MEBI;
     private static final long SCRATCH_BYTES = 1L << 30;
 
-    /** Number of tasks on one worker that may wait for each other at the same time. */
+    /** Number of tasks per slot that may wait for each other at the same time. */
     private static final int MAX_WAITING_TASKS = 24;
 
     private final LocalOptions options;
+    private final Identity identity;
 
-    LocalTaskPolicy(LocalOptions options) {
+    LocalTaskPolicy(LocalOptions options, Identity identity) {
+        this.identity = identity;
         this.options = options;
     }
 
     /**
      * Returns the text of the policy file. Tasks may read the program's working directory, unless it is one that no
-     * policy may grant, such as a whole home directory or {@code /tmp}.
+     * policy may grant, such as a whole home directory or {@code /tmp}, or one that sandbox processes cannot enter, which would
+     * keep bubblewrap from starting.
      */
     String policy() {
-        Path directory = Path.of("").toAbsolutePath().normalize();
+        Path directory = workingDirectory();
         String name = directory.toString().replace("\\", "\\\\").replace("\"", "\\\"");
         List<String> there = List.of(
                 "    permission java.io.FilePermission \"" + name + "/-\", \"read\";",
@@ -48,12 +54,26 @@ final class LocalTaskPolicy {
             boolean isIt = directory.equals(SandboxProfile.compile(PolicyFile.parse("tasks.policy", text))
                     .directory());
             OwnerSecret.load(
-                    OwnerSecret.defaultFile()); // without it, a worker would accept anyone's tasks and expose the
+                    OwnerSecret.file(identity)); // without it, a worker would accept anyone's tasks and expose the
             // directory
-            return isIt ? text : policy(List.of());
+            return isIt && SandboxLocation.isReachable(directory) ? text : policy(List.of());
         } catch (PolicyProblem | IOException e) {
             return policy(List.of());
         }
+    }
+
+    private static Path workingDirectory() {
+        return Path.of("").toAbsolutePath().normalize();
+    }
+
+    /** Returns what to tell the user when a task cannot find a file, if the working directory is closed to tasks. */
+    static Optional<String> missingFileNotice() {
+        Path directory = workingDirectory();
+        return SandboxLocation.isReachable(directory)
+                ? Optional.empty()
+                : Optional.of("Tasks cannot read files in the working directory " + directory + ": the tasks of root"
+                        + " run as an unprivileged user, who cannot enter it. Start the program as another user, or"
+                        + " run chmod o+rx on the directory and chmod o+x on its parents");
     }
 
     private String policy(List<String> more) {
@@ -93,11 +113,11 @@ final class LocalTaskPolicy {
     }
 
     /**
-     * Returns the memory budget for all tasks of one worker, in bytes. Each task counts with its maximum, which tasks
+     * Returns the memory budget for the tasks of one slot, in bytes. Each task counts with its maximum, which tasks
      * rarely reach, so the budget may exceed the machine's memory, just as the sum of the heap limits of all programs
      * may.
      */
-    long totalMemoryBytes() {
+    long slotMemoryBytes() {
         return MAX_WAITING_TASKS
                 * (2 * options.memoryBytes() + METASPACE_BYTES + NATIVE_MEMORY_BYTES + MAX_THREADS * MEBI);
     }

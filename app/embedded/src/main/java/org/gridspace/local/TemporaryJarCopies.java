@@ -48,6 +48,11 @@ final class TemporaryJarCopies implements AutoCloseable {
         return copy;
     }
 
+    /** Returns whether no jar has been copied. */
+    boolean isEmpty() {
+        return copies.isEmpty();
+    }
+
     private static InputStream open(URL location) throws IOException {
         URLConnection connection = location.openConnection();
         return connection instanceof JarURLConnection jar

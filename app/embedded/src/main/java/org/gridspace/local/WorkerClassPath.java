@@ -8,15 +8,15 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the class path of a worker process from the jars and directories that the worker's classes were loaded from in
- * this process. The rest of this process's class path belongs to the user and is left out.
+ * Builds the class path of a worker process. It consists of the jars and directories from which this process loaded the
+ * worker's classes. The rest of this process's class path belongs to the user and is left out.
  */
 final class WorkerClassPath {
     /** One class from each library that a worker needs. */
@@ -38,7 +38,7 @@ final class WorkerClassPath {
         "org.gridspace.wire.Request",
         "org.gridspace.codec.EntryCodec",
         "org.gridspace.task.GridCallable",
-        "org.gridspace.travel.ProgramPath",
+        "org.gridspace.travel.ClassPathListCodec",
         "org.gridspace.client.SpaceClient",
         "org.gridspace.discovery.GridNetwork",
         "com.esotericsoftware.kryo.Kryo",
@@ -53,11 +53,11 @@ final class WorkerClassPath {
     private WorkerClassPath() {}
 
     /**
-     * Returns the class path in the format of {@code java -cp}.
+     * Returns the entries of the class path, starting with the worker's own.
      *
      * @param copies creates files for jars that are not plain files, such as nested jars
      */
-    static String find(TemporaryJarCopies copies) throws IOException {
+    static List<Path> find(TemporaryJarCopies copies) throws IOException {
         var entries = new LinkedHashSet<Path>();
         for (String name : REQUIRED_CLASSES) {
             if (!add(name, copies, entries)) {
@@ -67,7 +67,7 @@ final class WorkerClassPath {
         for (String name : OPTIONAL_CLASSES) {
             add(name, copies, entries);
         }
-        return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        return List.copyOf(entries);
     }
 
     private static boolean add(String className, TemporaryJarCopies copies, Set<Path> entries) throws IOException {

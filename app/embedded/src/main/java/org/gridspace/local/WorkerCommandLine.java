@@ -2,21 +2,23 @@ package org.gridspace.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.IOException;
+import java.io.File;
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.LocalOptions;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.Timeout;
+import org.gridspace.worker.WorkerConfig;
 
-/** Builds the command that starts a worker process, using this process's Java and only the jars that a worker needs. */
+/** Builds the command that starts the worker process, using this process's Java and only the jars that a worker needs. */
 final class WorkerCommandLine {
     /** System properties that a worker process inherits from this process. */
     private static final List<String> INHERITED_PROPERTIES = List.of(
@@ -30,19 +32,33 @@ final class WorkerCommandLine {
 
     private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(G1|Z|Shenandoah|Parallel)GC");
 
+    private static final int HEAP_MEBIBYTES_PER_SLOT = 256;
+
+    /** Above 32 GiB of heap, the JVM cannot use the JDK's class archive. */
+    private static final int MAX_HEAP_MEBIBYTES = 16 << 10;
+
+    /**
+     * Makes the compilers wait longer than usual, so that they do not compete with the start. The optimizing compiler
+     * must stay enabled, because hashing is ten times slower without it. Inlining is limited as in the launcher.
+     */
+    private static final List<String> COMPILER =
+            List.of("-XX:CompileThresholdScaling=4", "-XX:FreqInlineSize=60", "-XX:InlineSmallCode=500");
+
     private WorkerCommandLine() {}
 
     /**
-     * Returns the command for a worker with one slot that joins {@code tracker}.
+     * Returns the command for a worker that has one slot for each of the workers that the options ask for.
      *
-     * @param options determines what the worker's tasks may do
-     * @param copies passed to {@link WorkerClassPath#find}
+     * @param options also determines what the tasks may do
      */
-    static List<String> of(TrackerAddress tracker, LocalOptions options, TemporaryJarCopies copies) throws IOException {
+    static List<String> of(LocalOptions options, List<Path> classPath, Identity identity) {
+        int slots = Math.min(options.workers(), WorkerConfig.MAX_SLOTS);
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(collector(System.getenv()));
-        command.addAll(List.of("-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-Xmx256m"));
+        command.addAll(COMPILER);
+        command.addAll(List.of("-XX:-UsePerfData", "-XX:MetaspaceSize=64m"));
+        command.add("-Xmx" + Math.min(MAX_HEAP_MEBIBYTES, slots * HEAP_MEBIBYTES_PER_SLOT) + "m");
         for (String name : Stream.concat(
                         INHERITED_PROPERTIES.stream(),
                         Stream.of(Timeout.values()).map(Timeout::property))
@@ -52,16 +68,20 @@ final class WorkerCommandLine {
                 command.add("-D" + name + "=" + value);
             }
         }
-        command.addAll(List.of("-cp", WorkerClassPath.find(copies), "org.gridspace.worker.WorkerProcess"));
-        command.addAll(List.of("--tracker", tracker.toString(), "--slots", "1", "--alone", "--until-eof"));
+        String entries = classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        command.addAll(List.of("-cp", entries, "org.gridspace.worker.WorkerProcess"));
+        command.addAll(List.of("--slots", Integer.toString(slots), "--alone"));
         Path policy = options.policy();
         if (policy == null) {
-            var rights = new LocalTaskPolicy(options);
+            var rights = new LocalTaskPolicy(options, identity);
             command.addAll(List.of(
                     "--memory",
-                    Long.toString(rights.totalMemoryBytes()),
+                    Long.toString(slots * rights.slotMemoryBytes()),
                     "--encoded-rights",
                     URLEncoder.encode(rights.policy(), UTF_8)));
+            LocalTaskPolicy.missingFileNotice()
+                    .ifPresent(
+                            text -> command.addAll(List.of("--missing-file-notice", URLEncoder.encode(text, UTF_8))));
         } else {
             command.addAll(List.of("--policy", policy.toAbsolutePath().toString()));
         }

@@ -1,7 +1,6 @@
 /**
- * The embedded grid: a tracker and a space that run in this process, and workers that run as separate processes with
- * the same sandbox as any other worker. Worker processes are supervised by one daemon thread per grid, plus one thread
- * per process that reads its output.
+ * The embedded grid: a space that runs in this process, and a worker that runs as a separate process with the same
+ * sandbox as any other worker. One daemon thread per grid supervises the worker process, and another reads its output.
  *
  * <p>This package may import every role. No other Gridspace package imports it; {@code Grid.local} finds it through
  * {@link java.util.ServiceLoader}.

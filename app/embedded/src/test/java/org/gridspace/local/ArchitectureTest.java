@@ -9,8 +9,6 @@ class ArchitectureTest extends ArchitectureRules {
     @Test
     void whatProgramsGet_logsByTheJdkOnly() {
         ArchRuleDefinition.noClasses()
-                .that()
-                .resideOutsideOfPackage("org.gridspace.former.logging..") // shipped with tasks that use such a library
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.apache.logging..", "org.slf4j..")

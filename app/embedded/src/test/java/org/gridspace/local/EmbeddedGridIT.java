@@ -14,6 +14,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.gridspace.discovery.FoundMember;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.GridSearch;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -39,7 +44,11 @@ class EmbeddedGridIT {
             }
             assertThat(sum).isEqualTo(50 * 51 * 101 / 6);
             during = descendants();
-            assertThat(during).containsAll(pids(((EmbeddedGrid) grid).workers()));
+            List<ProcessHandle> workers = ((EmbeddedGrid) grid).workers();
+            assertThat(workers).hasSize(1);
+            assertThat(during).containsAll(pids(workers));
+            assertThat(((EmbeddedGrid) grid).workerInfo().orElseThrow().attributes())
+                    .containsEntry("slots", "2");
         }
         during.removeAll(before);
         assertThat(during).hasSizeGreaterThanOrEqualTo(2);
@@ -57,6 +66,7 @@ class EmbeddedGridIT {
                 futures.add(pool.submit(new Square(n, 30_000_000)));
             }
             futures.get(0).get();
+            GridNetwork network = grid.network();
             List<ProcessHandle> first = grid.workers();
             first.get(0).destroyForcibly();
             for (int i = 0; i < futures.size(); i++) {
@@ -64,8 +74,19 @@ class EmbeddedGridIT {
             }
             await("a new worker has taken the place of the dead one")
                     .atMost(Duration.ofMinutes(1))
-                    .until(() -> grid.workers().size() == 2
+                    .until(() -> grid.workers().size() == 1
                             && !pids(grid.workers()).contains(first.get(0).pid()));
+
+            String replacement = "worker-" + grid.workers().get(0).pid();
+            try (GridSearch search = GridSearch.open(network, WaitLimit.standard())) {
+                await("the tracker lists the space and only the new worker")
+                        .atMost(Duration.ofMinutes(1))
+                        .untilAsserted(() -> assertThat(search.members())
+                                .map(FoundMember::info)
+                                .filteredOn(info -> !info.kind().equals(MemberInfo.TRACKER))
+                                .map(MemberInfo::name)
+                                .containsExactlyInAnyOrder("local", replacement));
+            }
         }
     }
 
@@ -118,7 +139,7 @@ class EmbeddedGridIT {
 
     @Test
     void classPath_ofAWorker_hasNothingOfTheUser() throws Exception {
-        String path = WorkerClassPath.find(new TemporaryJarCopies());
+        String path = WorkerClassPath.find(new TemporaryJarCopies()).toString();
         assertThat(path).contains("gridspace-worker", "gridspace-client", "gridspace-river", "commons-pool2");
         assertThat(path).doesNotContain("junit", "assertj", "test-classes");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.gridspace.grid.LocalOptions;
+import org.gridspace.keys.Identity;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class LocalTaskPolicyTest {
     private static SandboxProfile profile(LocalOptions options) throws Exception {
-        return SandboxProfile.compile(PolicyFile.parse("own", new LocalTaskPolicy(options).policy()));
+        return SandboxProfile.compile(
+                PolicyFile.parse("own", new LocalTaskPolicy(options, Identity.ANONYMOUS).policy()));
     }
 
     @Test

@@ -15,8 +15,8 @@ import org.gridspace.wire.LeaseKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over a match set for an administrator. The match set has a one-hour lease that is renewed as it is used, so
- * an iterator that is never closed eventually expires. Thread-safe.
+ * Iterates over the entries of a space that match a template (a match set), for an administrator. The match set has a
+ * one-hour lease that is renewed as it is used, so an iterator that is never closed eventually expires. Thread-safe.
  */
 final class AdminContentsIterator implements AdminIterator {
     private static final long LEASE_MILLIS = TimeUnit.HOURS.toMillis(1);

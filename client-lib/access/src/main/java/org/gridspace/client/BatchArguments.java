@@ -7,7 +7,7 @@ import java.util.Objects;
 import net.jini.core.entry.Entry;
 import org.jspecify.annotations.Nullable;
 
-/** Validates the raw collections passed to {@code JavaSpace05} methods, as its specification requires. */
+/** Validates the entries and raw collections passed to {@code JavaSpace05} methods, as its specification requires. */
 @SuppressWarnings("rawtypes")
 final class BatchArguments {
     private BatchArguments() {}
@@ -57,5 +57,12 @@ final class BatchArguments {
             throw new IllegalArgumentException(entry.getClass().getName() + " does not implement Entry");
         }
         return (Entry) entry;
+    }
+
+    static Entry requireEntry(@Nullable Entry entry) {
+        if (entry == null) {
+            throw new NullPointerException("the entry to write is null");
+        }
+        return entry;
     }
 }

@@ -13,6 +13,7 @@ import net.jini.core.transaction.UnknownTransactionException;
 import org.gridspace.client.session.ReplyFuture;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.LeaseExpired;
+import org.gridspace.keys.Identity;
 
 /**
  * Waits for asynchronous requests and converts their failures to the checked exceptions that Jini's interfaces declare.
@@ -29,10 +30,10 @@ final class BlockingCalls {
         return nested < 0 ? message : message.substring(0, nested);
     }
 
-    /** Returns this process's shared client for a space. */
-    static SpaceClient shared(SpaceAddress address) throws RemoteException {
+    /** Returns an identity's shared client for a space. */
+    static SpaceClient shared(SpaceAddress address, Identity identity) throws RemoteException {
         try {
-            return SpaceClients.shared(address);
+            return SpaceClients.shared(address, identity);
         } catch (RemoteException e) {
             throw e;
         } catch (IOException e) {

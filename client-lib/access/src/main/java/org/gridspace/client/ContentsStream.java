@@ -11,8 +11,8 @@ import net.jini.core.lease.Lease;
 import org.gridspace.entry.PackedEntry;
 
 /**
- * Adapts a match set to a stream. The match set's lease is cancelled when the stream is exhausted or closed. Confined
- * to one thread, like any stream.
+ * Presents the entries that match a query (a match set) as a stream. The match set's lease is cancelled when the stream
+ * is exhausted or closed. Confined to one thread, like any stream.
  */
 final class ContentsStream<T> extends AbstractSpliterator<T> {
     private final RemoteMatchSet matches;

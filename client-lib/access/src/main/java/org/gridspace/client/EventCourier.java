@@ -6,12 +6,14 @@ import java.util.UUID;
 import net.jini.core.event.RemoteEventListener;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.session.Session;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that delivers events for other clients' registrations after their sessions have ended. The space hands those
- * registrations over to this client's session. Retries and queue limits are the same as for any client; see
- * {@link RemoteSpace#notify}. Thread-safe.
+ * Delivers events to remote listeners after the clients that registered the listeners have lost their sessions. The
+ * space hands the event registrations of those clients over to the session of this object. Retries and queue limits are
+ * the same as for any client; see {@link RemoteSpace#notify}. Thread-safe.
  */
 @Internal
 @SuppressWarnings("rawtypes")
@@ -22,7 +24,7 @@ public final class EventCourier implements AutoCloseable {
     private final SpaceClient client;
 
     private EventCourier(SpaceAddress address, SpaceClient client) {
-        this.space = new RemoteSpace(address);
+        this.space = new RemoteSpace(address, null, client.identity());
         this.client = client;
     }
 
@@ -31,10 +33,15 @@ public final class EventCourier implements AutoCloseable {
      *
      * @throws java.rmi.ConnectException if the space is unreachable
      */
-    public static EventCourier connect(SpaceAddress address) throws IOException {
-        SpaceClient client = SpaceClient.connect(address);
+    public static EventCourier connect(SpaceAddress address, Identity identity) throws IOException {
+        SpaceClient client = SpaceClient.connect(address, identity);
         SpaceClients.closed(client); // do not close it at JVM exit; see close()
         return new EventCourier(address, client);
+    }
+
+    /** Connects with the default credentials of the process. */
+    public static EventCourier connect(SpaceAddress address) throws IOException {
+        return connect(address, ProcessCredentials.identity());
     }
 
     /**

@@ -7,6 +7,7 @@ import org.gridspace.client.session.Session;
 import org.gridspace.code.SharedValues;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.failure.LeaseExpired;
+import org.gridspace.keys.Identity;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.HeapFailure.Reason;
 import org.gridspace.task.heap.HeapObject;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a program access to the heaps of shared objects in a space, using the process's shared session with that space.
- * Monitors are owned by the session. If the session is lost, a request that cannot have taken effect is retried in the
- * next session, unless the thread held a monitor. Thread-safe.
+ * Monitors are owned by the session. If the session is lost, a request is retried in the next session, provided that
+ * the request cannot have taken effect and the calling thread held no monitor. Thread-safe.
  */
 @Internal
 public final class HeapCalls implements HeapPort {
@@ -58,7 +59,8 @@ public final class HeapCalls implements HeapPort {
     /** Returns access to the heaps of the space that {@code client} is connected to. */
     public static HeapCalls of(SpaceClient client, SharedValues values) {
         SpaceAddress address = client.address();
-        return new HeapCalls(() -> BlockingCalls.shared(address), values);
+        Identity identity = client.identity();
+        return new HeapCalls(() -> BlockingCalls.shared(address, identity), values);
     }
 
     /**
@@ -68,7 +70,8 @@ public final class HeapCalls implements HeapPort {
      */
     public static HeapCalls of(RemoteSpace space, SharedValues values) {
         SpaceAddress address = space.address();
-        return new HeapCalls(() -> BlockingCalls.shared(address), values);
+        Identity identity = space.identity();
+        return new HeapCalls(() -> BlockingCalls.shared(address, identity), values);
     }
 
     /**
@@ -81,23 +84,34 @@ public final class HeapCalls implements HeapPort {
         return named(space, program, program);
     }
 
+    /** Like {@link #named(RemoteSpace, Class, Class, byte[])}, without a key. */
+    public static HeapCalls named(RemoteSpace space, Class<?> program, Class<?> type) {
+        return named(space, program, type, new byte[0]);
+    }
+
     /**
      * Like {@link #named(RemoteSpace, Class)}, for a shared object of the given type.
      *
      * @param type the class of the shared object, which may come from the program, a library or the JDK
+     * @param ownerKey see {@link SharedValues#named}
      */
-    public static HeapCalls named(RemoteSpace space, Class<?> program, Class<?> type) {
+    public static HeapCalls named(RemoteSpace space, Class<?> program, Class<?> type, byte[] ownerKey) {
         ClassLoader loader = loader(program, type);
-        return of(space, new SharedValues(trusted(loader, program, type), loader));
+        return of(space, SharedValues.named(trusted(loader, program, type), loader, ownerKey));
     }
 
     /**
      * Like {@link #named}, for a program whose shared classes are not woven. Such a program may use them only in the
      * way that {@link org.gridspace.task.heap.SharedHeap#within} does.
      */
-    public static HeapCalls plain(RemoteSpace space, Class<?> program, Class<?> type) {
+    public static HeapCalls plain(RemoteSpace space, Class<?> program, Class<?> type, byte[] ownerKey) {
         ClassLoader loader = loader(program, type);
-        return of(space, SharedValues.plain(trusted(loader, program, type), loader));
+        return of(space, SharedValues.plain(trusted(loader, program, type), loader, ownerKey));
+    }
+
+    /** Like {@link #plain(RemoteSpace, Class, Class, byte[])}, without a key. */
+    public static HeapCalls plain(RemoteSpace space, Class<?> program, Class<?> type) {
+        return plain(space, program, type, new byte[0]);
     }
 
     private static TrustedClassNames trusted(ClassLoader loader, Class<?>... programs) {
@@ -168,6 +182,11 @@ public final class HeapCalls implements HeapPort {
     @Override
     public byte[] write(Object value) {
         return values.write(value);
+    }
+
+    @Override
+    public byte[] seal(HeapId heap, byte[] serialized, Object value) {
+        return values.seal(serialized);
     }
 
     @Override

@@ -33,9 +33,11 @@ public final class Held<E extends Entry> {
     private final SpaceClient client;
     private final Session session;
     private final long transaction;
+    private final long entryId;
     private final E entry;
 
-    Held(SpaceClient client, Session session, long transaction, E entry) {
+    Held(SpaceClient client, Session session, long transaction, long entryId, E entry) {
+        this.entryId = entryId;
         this.client = client;
         this.session = session;
         this.transaction = transaction;
@@ -78,6 +80,20 @@ public final class Held<E extends Entry> {
     }
 
     /**
+     * Renews the lease with which the entry was written. That lease keeps running while the entry is held.
+     *
+     * @param leaseMillis the new lease duration from now, in milliseconds; at least 1
+     */
+    @Internal
+    public CompletableFuture<Void> renewEntry(long leaseMillis) {
+        if (session.isClosed()) {
+            return lost();
+        }
+        return SimpleCall.withoutResult(Reply.Granted.class)
+                .send(session, 0, sequence -> new Request.RenewLease(sequence, LeaseKind.ENTRY, entryId, leaseMillis));
+    }
+
+    /**
      * Atomically writes the given entries and makes the take permanent. If the entry is no longer held, the future
      * fails with {@link HoldLost} and nothing is written.
      *
@@ -95,7 +111,7 @@ public final class Held<E extends Entry> {
         var types = new LinkedHashSet<EntryType>();
         long bytes = 0;
         for (Entry write : writes) {
-            PackedEntry one = client.pack(SpaceClient.requireEntry(write));
+            PackedEntry one = client.pack(BatchArguments.requireEntry(write));
             packed.add(one);
             types.add(one.type());
             bytes += one.fields().length + 32;

@@ -16,6 +16,8 @@ import net.jini.jeri.tcp.TcpEndpoint;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.jeri.BoundServerSocketFactory;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
 
 /** Makes administrative remote calls to the host that leads a space, on the port that clients connect to. Stateless. */
 @Internal
@@ -27,12 +29,17 @@ public final class HostCalls {
         T on(SpaceControl host) throws RemoteException;
     }
 
+    /** Returns a stub that connects with the default credentials of the process. */
+    public static SpaceControl at(String host, int port, UUID space) {
+        return at(host, port, space, ProcessCredentials.identity());
+    }
+
     /** Returns a serializable stub for the administrative interface of the space at the given host and port. */
     @SuppressWarnings("NullAway") // River accepts null for "no constraints"
-    public static SpaceControl at(String host, int port, UUID space) {
+    public static SpaceControl at(String host, int port, UUID space, Identity identity) {
         var id = UuidFactory.create(space.getMostSignificantBits(), space.getLeastSignificantBits());
         var object = new BasicObjectEndpoint(
-                TcpEndpoint.getInstance(host, port, BoundServerSocketFactory.serverClientSockets()), id, false);
+                TcpEndpoint.getInstance(host, port, BoundServerSocketFactory.serverClientSockets(identity)), id, false);
         return (SpaceControl) Proxy.newProxyInstance(
                 SpaceControl.class.getClassLoader(),
                 new Class<?>[] {SpaceControl.class, RemoteMethodControl.class},
@@ -44,7 +51,7 @@ public final class HostCalls {
         SpaceClient client = space.client();
         BlockingCalls.await(client.census());
         Endpoint now = client.session().place();
-        return call.on(at(now.host(), now.port(), now.spaceId()));
+        return call.on(at(now.host(), now.port(), now.spaceId(), client.identity()));
     }
 
     /** Returns whether the failure means that the call reached no server object and therefore had no effect. */

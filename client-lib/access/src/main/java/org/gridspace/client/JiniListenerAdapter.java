@@ -94,7 +94,7 @@ final class JiniListenerAdapter implements EventReceiver {
         } catch (IOException | ClassNotFoundException | RuntimeException e) {
             LOG.log(
                     System.Logger.Level.DEBUG,
-                    "cannot serialize an event listener; it will be called directly: {0}",
+                    "cannot serialize an event listener, so this process will call the listener object itself instead of a stub: {0}",
                     e.toString());
             return listener;
         }

@@ -10,8 +10,8 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a lock request from sending to its outcome. A lock that is granted after the caller has given up is released
- * immediately. Thread-safe.
+ * Tracks a lock request from the time it is sent until its outcome arrives. A lock that is granted after the caller has
+ * given up is released immediately. Thread-safe.
  */
 final class LockCall extends WaitingCall<HeldLock> {
     private final String lock;

@@ -60,7 +60,8 @@ final class LookupAttributeEditor {
     private static void requireNotServiceControlled(@Nullable Entry... attributes) {
         for (Entry attribute : attributes) {
             if (attribute instanceof ServiceControlled) {
-                throw new SecurityException("attempt to add or modify a ServiceControlled attribute set");
+                throw new SecurityException(
+                        "cannot add or modify a ServiceControlled lookup attribute; only the space itself may change it");
             }
         }
     }

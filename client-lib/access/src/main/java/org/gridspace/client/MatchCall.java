@@ -11,7 +11,7 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a read or take, from looking up the template's type id to the outcome. Thread-safe.
+ * Tracks one read or take request, from the lookup of its template's type ID until its outcome arrives. Thread-safe.
  *
  * @param <T> the result type
  */
@@ -19,7 +19,7 @@ final class MatchCall<T> extends WaitingCall<T> {
     /** Computes the result from the entry that was found. */
     @FunctionalInterface
     interface ResultMapper<T> {
-        T of(Session session, PackedEntry entry, long transaction) throws Exception;
+        T of(Session session, PackedEntry entry, Reply.Found reply) throws Exception;
     }
 
     private final MatchKind kind;
@@ -70,7 +70,7 @@ final class MatchCall<T> extends WaitingCall<T> {
         }
         try {
             var entry = new PackedEntry(type, found.fields());
-            return future.complete(Optional.of(mapper.of(session, entry, found.transaction()))) || !kind.takes();
+            return future.complete(Optional.of(mapper.of(session, entry, found))) || !kind.takes();
         } catch (Exception | LinkageError e) {
             future.completeExceptionally(e);
             return true;

@@ -5,7 +5,7 @@ import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
-/** Copies the requests that a {@link ScopedSession} forwards, and their replies, with different sequence numbers. */
+/** Copies a request or a reply with a new sequence number, so that a {@link ScopedSession} can forward it. */
 final class MessageRenumberer {
     private MessageRenumberer() {}
 
@@ -101,7 +101,7 @@ final class MessageRenumberer {
         } else if (reply instanceof Reply.HeapRead read) {
             return new Reply.HeapRead(number, read.stretch());
         }
-        throw new IllegalArgumentException(
-                "unexpected reply to a forwarded request: " + reply.getClass().getSimpleName());
+        throw new IllegalArgumentException("the space sent an unexpected reply to a task's request: "
+                + reply.getClass().getSimpleName());
     }
 }

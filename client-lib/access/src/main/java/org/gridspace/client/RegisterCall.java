@@ -15,8 +15,8 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a request to register for events, from looking up the templates' type ids to subscribing the receiver.
- * Thread-safe.
+ * Tracks one request to register for events, from the lookup of its templates' type IDs until its event receiver is
+ * subscribed. Thread-safe.
  */
 final class RegisterCall implements ReplySink {
     private final SpaceClient client;

@@ -13,8 +13,9 @@ import net.jini.core.transaction.server.TransactionParticipant;
 import org.gridspace.annotation.Internal;
 
 /**
- * A stand-in that a space receives for a transaction manager whose classes only its clients have. One of those clients
- * forwards the space's calls to the real manager. Only {@code join} and {@code getState} are supported. Immutable.
+ * Stands in for an external transaction manager when a space does not have the classes of that manager's proxy. A
+ * client that has these classes forwards the space's calls to the real manager. Only {@code join} and {@code getState}
+ * are supported. Immutable.
  */
 @Internal
 public final class RelayedManager implements TransactionManager, Serializable {
@@ -73,13 +74,15 @@ public final class RelayedManager implements TransactionManager, Serializable {
     }
 
     private static UnsupportedOperationException notForwarded() {
-        return new UnsupportedOperationException("a relayed transaction manager supports only join and getState");
+        return new UnsupportedOperationException(
+                "this proxy forwards a space's calls to a transaction manager, and supports only join and getState");
     }
 
     private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
         in.defaultReadObject();
         if (identity == null || !identity.matches(IDENTITY) || relay == null) {
-            throw new InvalidObjectException("the serialized RelayedManager lacks a valid identity or relay");
+            throw new InvalidObjectException(
+                    "cannot deserialize the proxy of a transaction manager: its identity or its forwarding address is missing or invalid");
         }
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
+import java.rmi.ConnectException;
 import java.rmi.MarshalException;
 import java.rmi.MarshalledObject;
 import java.rmi.RemoteException;
@@ -31,6 +32,9 @@ import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.codec.UnstorableValue;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.wire.WireLimits;
@@ -39,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The proxy of a space, which implements {@code JavaSpace05} using the process's shared {@link SpaceClient}. Two
  * proxies are equal if they refer to the same space. A serialized proxy carries the space's address, its administration
- * stub and its guards. Thread-safe.
+ * stub and the locks that guard its operations. Thread-safe.
  *
  * <p>In addition to the JavaSpaces specification, this class guarantees the following:
  *
@@ -66,6 +70,9 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
     private final @Nullable SpaceControl control;
     private final @Nullable Guards guards;
 
+    /** Null stands for the default of the process, as in a deserialized copy. */
+    private final transient @Nullable Identity identity;
+
     /** Creates a proxy for the space at the given address. It connects on first use. */
     @Internal
     public RemoteSpace(SpaceAddress address) {
@@ -79,10 +86,21 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
      */
     @Internal
     public RemoteSpace(SpaceAddress address, @Nullable SpaceControl control) {
-        this(address, control, null);
+        this(address, control, null, null);
     }
 
-    private RemoteSpace(SpaceAddress address, @Nullable SpaceControl control, @Nullable Guards guards) {
+    /** Creates a proxy that connects with the given identity. A serialized copy does not keep the identity. */
+    @Internal
+    public RemoteSpace(SpaceAddress address, @Nullable SpaceControl control, Identity identity) {
+        this(address, control, null, identity);
+    }
+
+    private RemoteSpace(
+            SpaceAddress address,
+            @Nullable SpaceControl control,
+            @Nullable Guards guards,
+            @Nullable Identity identity) {
+        this.identity = identity;
         this.address = address;
         this.control = control;
         this.guards = guards;
@@ -101,7 +119,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
      * @throws IllegalArgumentException if the proxy would have more than 16 guards
      */
     public RemoteSpace guarded(String lock, long token) {
-        return new RemoteSpace(address, control, Guards.and(guards, lock, token));
+        return new RemoteSpace(address, control, Guards.and(guards, lock, token), identity);
     }
 
     /** Returns the guards of this proxy, or null if there are none. */
@@ -123,7 +141,17 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
      */
     @Internal
     public SpaceClient client() throws RemoteException {
-        return BlockingCalls.shared(address);
+        try {
+            return BlockingCalls.shared(address, identity());
+        } catch (PolicyDenied e) { // the default credentials are unusable
+            throw new ConnectException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Returns the identity with which this proxy connects. */
+    @Internal
+    public Identity identity() {
+        return identity == null ? ProcessCredentials.identity() : identity;
     }
 
     /** Returns a view of this space that supports records, queries and futures. */
@@ -149,7 +177,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
     @Override
     public Lease write(Entry entry, @Nullable Transaction transaction, long lease)
             throws TransactionException, RemoteException {
-        PackedEntry packed = pack(SpaceClient.requireEntry(entry));
+        PackedEntry packed = pack(BatchArguments.requireEntry(entry));
         JiniDurations.lease(lease);
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);

@@ -6,8 +6,8 @@ import org.gridspace.annotation.Internal;
 import org.gridspace.wire.LeaseKind;
 
 /**
- * Renews the leases of entries that match a template. This is for entries that other clients wrote, whose lease objects
- * this process does not have. Stateless.
+ * Renews the leases of entries that match a template. This class is for entries that other clients wrote, whose lease
+ * objects this process does not have. Stateless.
  */
 @Internal
 public final class Renewals {

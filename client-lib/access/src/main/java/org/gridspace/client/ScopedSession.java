@@ -22,10 +22,10 @@ import org.gridspace.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards another party's requests to a space in a session that can access only certain entries; see
- * {@link Held#openScope}. Requests are renumbered with this session's sequence numbers, are resent if the connection
- * breaks, and take effect once. Each reply is acknowledged after it has been delivered. The space enforces the scope;
- * this class does not examine entries. Thread-safe.
+ * Forwards requests to a space on behalf of another party, such as a task. It uses a session that can access only a
+ * subset of the entries, called its scope; see {@link Held#openScope}. Requests are renumbered with this session's
+ * sequence numbers, are resent if the connection breaks, and take effect once. Each reply is acknowledged after it has
+ * been delivered. The space enforces the scope; this class does not examine entries. Thread-safe.
  */
 @Internal
 public final class ScopedSession implements AutoCloseable {

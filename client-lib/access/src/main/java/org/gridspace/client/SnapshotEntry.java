@@ -10,8 +10,8 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 
 /**
- * Wraps a packed entry as an {@link Entry}. It can be used in any process, either with the space that created it or
- * with any space. Immutable.
+ * An entry in serialized form, as {@code JavaSpace.snapshot} returns it. Any process can use it in place of the original
+ * entry, but only with the space that created it, unless it comes from {@link #forAnySpace}. Immutable.
  */
 final class SnapshotEntry implements Entry {
     private static final long serialVersionUID = 1L;
@@ -34,7 +34,8 @@ final class SnapshotEntry implements Entry {
     /** Returns the packed entry, after checking that this snapshot is valid for the given space. */
     PackedEntry packedFor(UUID askingSpace) {
         if (!spaceId.equals(ANY_SPACE) && !askingSpace.equals(spaceId)) {
-            throw new IllegalArgumentException("the snapshot belongs to another space");
+            throw new IllegalArgumentException(
+                    "the snapshot belongs to another space; call snapshot() on this space, or pass the original entry");
         }
         return packed;
     }

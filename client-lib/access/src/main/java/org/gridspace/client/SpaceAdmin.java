@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * they can write and take entries. Without {@code --insecure-network}, that means every user of this machine. Changes
  * last until the space's process exits.
  *
- * <p>The methods of {@code JoinAdmin} and {@code DestroyAdmin} call a host over JERI: first the host that the space's
- * proxy knows and, if that host is gone, the current leader. Attributes may be of any class. Contents are read by this
- * process like any other match set.
+ * <p>The methods of {@code JoinAdmin} and {@code DestroyAdmin} call a host over JERI: first the host whose address is
+ * in the space's proxy and, if that host is gone, the current leader. Attributes may be of any class. Contents are read
+ * by this process like any other match set.
  */
 final class SpaceAdmin implements JavaSpaceAdmin, Serializable {
     private static final long serialVersionUID = 1L;

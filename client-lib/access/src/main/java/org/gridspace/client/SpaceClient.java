@@ -20,6 +20,9 @@ import org.gridspace.client.session.SessionSettings;
 import org.gridspace.client.session.SpaceRoutes;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.MemberCredentials;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
@@ -32,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An asynchronous client of one space, with one connection and one session. Requests are pipelined. If the connection
  * breaks, the client reconnects and resends unanswered requests; each takes effect once. After a session ends, the next
- * request opens a new one, as does the client itself if it has event registrations. Writes block while more than 16 MiB
- * of entries are in flight. Thread-safe.
+ * request opens a new one. A client that has event registrations opens the new session without waiting for a request.
+ * Writes block while more than 16 MiB of entries are in flight. Thread-safe.
  *
  * <p>Futures are completed on the thread that reads replies: the client's own thread, or one that is waiting in a call
  * to this client. Dependent stages must therefore not block, and entry constructors must not call the space during
@@ -43,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link ConnectException} if the request was never sent, so it had no effect and can be retried;
  *   <li>{@link org.gridspace.failure.SessionLost} if the session ended before the outcome was known;
  *   <li>{@link RequestRefused} if the space refused the request, which had no effect;
- *   <li>{@link UnreadEntry}, which holds the entry, if it cannot be unpacked; a plain take still removes it.
+ *   <li>{@link UnreadEntry}, if an entry cannot be unpacked. The exception holds the entry, which a plain take has
+ *       still removed from the space.
  * </ul>
  */
 @Internal
@@ -58,9 +62,9 @@ public final class SpaceClient implements AutoCloseable {
     private volatile Session session;
     private volatile boolean closed;
 
-    private SpaceClient(SpaceAddress address, ClientConfig config) {
+    private SpaceClient(SpaceAddress address, ClientConfig config, Identity identity) {
         this.address = address;
-        this.access = SessionSettings.to(address.endpoints(), config, RefusalTranslator::toException);
+        this.access = SessionSettings.to(address.endpoints(), config, identity, RefusalTranslator::toException);
         this.codec = SpaceClients.codec();
         this.session = Session.start(access, this::session);
     }
@@ -70,12 +74,17 @@ public final class SpaceClient implements AutoCloseable {
      *
      * @throws ConnectException if the address is unreachable or a different space answers there
      */
-    public static SpaceClient connect(SpaceAddress address) throws IOException {
-        return connect(address, SpaceRoutes.environment(address.spaceId()).config());
+    public static SpaceClient connect(SpaceAddress address, Identity identity) throws IOException {
+        return connect(address, SpaceRoutes.environment(address.spaceId()).config(), identity);
     }
 
-    static SpaceClient connect(SpaceAddress address, ClientConfig config) throws IOException {
-        var client = new SpaceClient(address, config);
+    /** Connects with the default credentials of the process. */
+    public static SpaceClient connect(SpaceAddress address) throws IOException {
+        return connect(address, ProcessCredentials.identity());
+    }
+
+    static SpaceClient connect(SpaceAddress address, ClientConfig config, Identity identity) throws IOException {
+        var client = new SpaceClient(address, config, identity);
         client.opened(client.session);
         SpaceClients.opened(client);
         return client;
@@ -107,6 +116,16 @@ public final class SpaceClient implements AutoCloseable {
         return SpaceRoutes.isInProcess(address.spaceId());
     }
 
+    /** Returns the credentials with which this client connects, or null if it has none. */
+    public @Nullable MemberCredentials credentials() {
+        return identity().credentials();
+    }
+
+    /** Returns the identity with which this client connects. */
+    public Identity identity() {
+        return access.identity();
+    }
+
     /** Returns the address of the space. */
     public SpaceAddress address() {
         return address;
@@ -120,7 +139,7 @@ public final class SpaceClient implements AutoCloseable {
      */
     public CompletableFuture<SpaceLease> write(Entry entry, long leaseMillis) {
         JiniDurations.lease(leaseMillis);
-        return writePacked(pack(requireEntry(entry)), leaseMillis);
+        return writePacked(pack(BatchArguments.requireEntry(entry)), leaseMillis);
     }
 
     /** Like {@link #write}, for an entry that is already packed. */
@@ -133,7 +152,8 @@ public final class SpaceClient implements AutoCloseable {
             PackedEntry entry, long leaseMillis, long transaction, boolean awaited, @Nullable Guards guards) {
         long lease = JiniDurations.lease(leaseMillis);
         if (entry.type().levels().isEmpty()) {
-            throw new IllegalArgumentException("the null template cannot be written as an entry");
+            throw new IllegalArgumentException(
+                    "cannot write null, or a snapshot of null, to the space; null is valid only as a template");
         }
         if (leaseMillis == 0) { // the entry expires before it becomes visible
             return CompletableFuture.completedFuture(entryLease(0, System.currentTimeMillis(), guards));
@@ -509,14 +529,15 @@ public final class SpaceClient implements AutoCloseable {
                         new PackedTemplate(pack(template)),
                         JiniDurations.timeout(timeoutMillis),
                         0,
-                        (target, entry, transaction) -> unpack(entry))
+                        (target, entry, reply) -> unpack(entry))
                 .start();
     }
 
-    private <E extends Entry> Held<E> hold(Session target, PackedEntry entry, long transaction) throws Exception {
+    private <E extends Entry> Held<E> hold(Session target, PackedEntry entry, Reply.Found reply) throws Exception {
+        long transaction = reply.transaction();
         boolean usable = false;
         try {
-            Held<E> held = new Held<>(this, target, transaction, this.<E>unpack(entry));
+            Held<E> held = new Held<>(this, target, transaction, reply.entryId(), this.<E>unpack(entry));
             usable = true;
             return held;
         } finally {
@@ -574,12 +595,5 @@ public final class SpaceClient implements AutoCloseable {
     /** Attaches to a scoped session that the space has opened. */
     ScopedSession attach(Session.Name name) {
         return new ScopedSession(Session.attach(access, name), session());
-    }
-
-    static Entry requireEntry(@Nullable Entry entry) {
-        if (entry == null) {
-            throw new NullPointerException("the entry to write is null");
-        }
-        return entry;
     }
 }

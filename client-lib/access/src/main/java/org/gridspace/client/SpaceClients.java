@@ -8,11 +8,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.annotation.Internal;
 import org.gridspace.codec.EntryCodec;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process-wide registry of clients, with one shared client per space. All proxies of a space use the same
- * connection and session, however many were looked up or deserialized. When the JVM exits, every open client is closed
+ * The process-wide registry of clients, with one shared client per space and identity. All proxies that have the same
+ * identity use the same connection and session, however many were looked up or deserialized.
+ * When the JVM exits, every open client is closed
  * gracefully, so that the entries that the program took last do not return to the space. Thread-safe.
  */
 @Internal
@@ -20,7 +23,7 @@ public final class SpaceClients {
     private static final long EXIT_MILLIS = 1000;
     private static final EntryCodec CODEC = new EntryCodec();
     private static final Map<Key, SharedClientHolder> SHARED = new ConcurrentHashMap<>();
-    private static final Map<UUID, SpaceLocks> LOCKS = new ConcurrentHashMap<>();
+    private static final Map<LocksKey, SpaceLocks> LOCKS = new ConcurrentHashMap<>();
     private static final Set<SpaceClient> OPEN = ConcurrentHashMap.newKeySet();
     private static volatile boolean shuttingDown;
 
@@ -36,19 +39,21 @@ public final class SpaceClients {
     private SpaceClients() {}
 
     /** Identifies a shared client. */
-    private record Key(String host, int port, UUID spaceId) {
-        Key(SpaceAddress address) {
-            this(address.host(), address.port(), address.spaceId());
+    private record Key(String host, int port, UUID spaceId, Identity identity) {
+        Key(SpaceAddress address, Identity identity) {
+            this(address.host(), address.port(), address.spaceId(), identity);
         }
     }
+
+    private record LocksKey(UUID spaceId, Identity identity) {}
 
     /** Holds one shared client. Connecting blocks only the threads that need the same client. */
     private static final class SharedClientHolder {
         private volatile @Nullable SpaceClient client;
 
-        SpaceClient connected(SpaceAddress address) throws IOException {
+        SpaceClient connected(SpaceAddress address, Identity identity) throws IOException {
             SpaceClient present = client;
-            return present == null || present.isClosed() ? connect(address) : present;
+            return present == null || present.isClosed() ? connect(address, identity) : present;
         }
 
         @Nullable
@@ -56,10 +61,10 @@ public final class SpaceClients {
             return client;
         }
 
-        private synchronized SpaceClient connect(SpaceAddress address) throws IOException {
+        private synchronized SpaceClient connect(SpaceAddress address, Identity identity) throws IOException {
             SpaceClient present = client;
             if (present == null || present.isClosed()) {
-                present = SpaceClient.connect(address);
+                present = SpaceClient.connect(address, identity);
                 client = present;
             }
             return present;
@@ -71,24 +76,31 @@ public final class SpaceClients {
     }
 
     /**
-     * Returns this process's shared client for a space, connecting first if there is none. The client is closed when
+     * Returns an identity's shared client for a space, connecting first if there is none. The client is closed when
      * the JVM exits or by {@link SpaceClient#close}, after which the next call creates a new one.
      *
      * @throws java.rmi.ConnectException if there is no client yet and the space is unreachable
      */
+    public static SpaceClient shared(SpaceAddress address, Identity identity) throws IOException {
+        return SHARED.computeIfAbsent(new Key(address, identity), key -> new SharedClientHolder())
+                .connected(address, identity);
+    }
+
+    /** Returns the shared client that has the default credentials of the process. */
     public static SpaceClient shared(SpaceAddress address) throws IOException {
-        return SHARED.computeIfAbsent(new Key(address), key -> new SharedClientHolder())
-                .connected(address);
+        return shared(address, ProcessCredentials.identity());
     }
 
-    /** Returns this process's view of the locks of a space. */
-    static SpaceLocks locks(SpaceAddress address) {
-        return LOCKS.computeIfAbsent(address.spaceId(), id -> new SpaceLocks(() -> BlockingCalls.shared(address)));
+    /** Returns an identity's view of the locks of a space. */
+    static SpaceLocks locks(SpaceAddress address, Identity identity) {
+        return LOCKS.computeIfAbsent(
+                new LocksKey(address.spaceId(), identity),
+                key -> new SpaceLocks(() -> BlockingCalls.shared(address, identity)));
     }
 
-    /** Returns this process's shared client for a space, or null if there currently is none. */
-    static @Nullable SpaceClient sharedIfAny(SpaceAddress address) {
-        SharedClientHolder shared = SHARED.get(new Key(address));
+    /** Returns an identity's shared client for a space, or null if there currently is none. */
+    static @Nullable SpaceClient sharedIfAny(SpaceAddress address, Identity identity) {
+        SharedClientHolder shared = SHARED.get(new Key(address, identity));
         return shared == null ? null : shared.present();
     }
 
@@ -97,7 +109,7 @@ public final class SpaceClients {
      * simulated machines on which they ran are gone.
      */
     public static void forget(UUID spaceId) {
-        LOCKS.remove(spaceId);
+        LOCKS.keySet().removeIf(key -> key.spaceId.equals(spaceId));
         SHARED.keySet().removeIf(key -> key.spaceId.equals(spaceId));
     }
 

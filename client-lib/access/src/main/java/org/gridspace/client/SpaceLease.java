@@ -15,6 +15,8 @@ import net.jini.core.lease.LeaseDeniedException;
 import net.jini.core.lease.LeaseMap;
 import net.jini.core.lease.UnknownLeaseException;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.wire.LeaseKind;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * time uses this machine's wall clock and is counted from when the request was sent, so the space never expires the
  * lease earlier.
  *
- * <p>Two leases are equal if they cover the same resource in the same space. All leases of one space can be batched. A
- * lease can be serialized in both of Jini's formats, and a copy can be renewed from another process. Thread-safe.
+ * <p>Two leases are equal if they cover the same resource in the same space. All leases that one member holds in one
+ * space can be renewed or cancelled together. A lease can be serialized in both of Jini's formats, and a copy can be
+ * renewed from another process. Thread-safe.
  */
 @PublicApi
 public final class SpaceLease implements Lease, Serializable {
@@ -34,6 +37,10 @@ public final class SpaceLease implements Lease, Serializable {
     private final LeaseKind kind;
     private final long id;
     private final @Nullable Guards guards;
+
+    /** Null stands for the default of the process, as in a deserialized copy. */
+    private final transient @Nullable Identity identity;
+
     private volatile int serialFormat = DURATION;
     private transient volatile long expiration;
     private transient volatile boolean cancelled;
@@ -47,6 +54,7 @@ public final class SpaceLease implements Lease, Serializable {
         this.guards = guards;
         this.client = client;
         this.space = client.address();
+        this.identity = client.identity();
         this.kind = kind;
         this.id = id;
         this.expiration = expiration;
@@ -149,6 +157,10 @@ public final class SpaceLease implements Lease, Serializable {
         expiration = Math.min(expiration, System.currentTimeMillis());
     }
 
+    private Identity identity() {
+        return identity == null ? ProcessCredentials.identity() : identity;
+    }
+
     SpaceAddress space() {
         return space;
     }
@@ -160,7 +172,8 @@ public final class SpaceLease implements Lease, Serializable {
     @Override
     public void setSerialFormat(int format) {
         if (format != DURATION && format != ABSOLUTE) {
-            throw new IllegalArgumentException("unknown serial format " + format);
+            throw new IllegalArgumentException(
+                    "the serial format of a lease must be Lease.DURATION or Lease.ABSOLUTE, not " + format);
         }
         serialFormat = format;
     }
@@ -177,7 +190,9 @@ public final class SpaceLease implements Lease, Serializable {
 
     @Override
     public boolean canBatch(@Nullable Lease lease) {
-        return lease instanceof SpaceLease other && space.spaceId().equals(other.space.spaceId());
+        return lease instanceof SpaceLease other
+                && space.spaceId().equals(other.space.spaceId())
+                && identity().equals(other.identity());
     }
 
     @Override
@@ -198,11 +213,11 @@ public final class SpaceLease implements Lease, Serializable {
         return "lease of " + kind.name().toLowerCase(Locale.ROOT) + " " + id + " in " + space;
     }
 
-    /** Returns the client that obtained the lease if it is still open, and otherwise the process's shared client. */
+    /** Returns the client that obtained the lease if it is still open, and otherwise its identity's shared client. */
     SpaceClient client() throws RemoteException {
         SpaceClient present = client;
         if (present == null || present.isClosed()) {
-            present = BlockingCalls.shared(space);
+            present = BlockingCalls.shared(space, identity());
             client = present;
         }
         return present;

@@ -41,10 +41,11 @@ final class SpaceLeaseMap extends AbstractMap implements LeaseMap {
     @Override
     public @Nullable Object put(Object key, Object duration) {
         if (!canContainKey(key)) {
-            throw new IllegalArgumentException("the key is not a lease of " + first.space());
+            throw new IllegalArgumentException("this lease map accepts only leases of " + first.space());
         }
         if (!(duration instanceof Long)) {
-            throw new IllegalArgumentException("the duration must be a Long");
+            throw new IllegalArgumentException(
+                    "the values of a lease map are durations in milliseconds and must be of type Long");
         }
         return durations.put(key, duration);
     }

@@ -29,9 +29,9 @@ public final class SpaceLocks {
         this.source = source;
     }
 
-    /** Returns the process-wide instance for a space. */
+    /** Returns the instance that this process uses for a space with the proxy's identity. */
     public static SpaceLocks of(RemoteSpace space) {
-        return SpaceClients.locks(space.address());
+        return SpaceClients.locks(space.address(), space.identity());
     }
 
     /**

@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.annotation.Internal;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.MemberSocket;
 import org.gridspace.keys.NotAdmitted;
@@ -27,9 +28,9 @@ public final class SpaceProbe {
      * on the same port. A server that is too busy to identify itself counts as the expected space. Blocks for at most
      * the given timeout.
      */
-    public static boolean isThere(SpaceAddress space, Duration timeout) {
+    public static boolean isThere(SpaceAddress space, Duration timeout, Identity identity) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys = identity.credentials();
         try (Socket socket = keys == null ? new Socket() : new MemberSocket()) {
             socket.connect(new InetSocketAddress(space.host(), space.port()), remainingMillis(deadline));
             try {
@@ -45,6 +46,11 @@ public final class SpaceProbe {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** Probes a space with the default credentials of the process. */
+    public static boolean isThere(SpaceAddress space, Duration timeout) {
+        return isThere(space, timeout, ProcessCredentials.identity());
     }
 
     private static int remainingMillis(long deadline) {

@@ -23,6 +23,8 @@ import net.jini.id.ReferentUuids;
 import net.jini.id.Uuid;
 import net.jini.id.UuidFactory;
 import org.gridspace.annotation.Internal;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.TransactionState;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Reply;
@@ -36,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * <p>This class follows the Jini Transaction Specification, TX.2, with these additions:
  *
  * <ul>
- *   <li>{@link #create} does not wait for the space. If the space refuses the transaction because it has too many, the
- *       transaction is reported as unknown when it is first used.
+ *   <li>{@link #create} does not wait for the space. If the space refuses the transaction because too many transactions
+ *       are open, the transaction is reported as unknown when it is first used.
  *   <li>A transaction's id is a random number. Anyone who knows it can use, commit and abort the transaction.
  *   <li>{@code Lease.ANY} means five minutes, and {@code Lease.FOREVER} is granted.
  *   <li>{@link #commit(long)} and {@link #abort(long)} wait up to five seconds for participants to be notified of the
@@ -60,9 +62,19 @@ public final class SpaceTransactions implements TransactionManager, ReferentUuid
 
     private final SpaceAddress address;
 
+    /** Null stands for the default of the process, as in a deserialized copy. */
+    private final transient @Nullable Identity identity;
+
     /** Creates a proxy for the manager of the space at the given address. It connects on first use. */
     public SpaceTransactions(SpaceAddress address) {
         this.address = address;
+        this.identity = null;
+    }
+
+    /** Creates a manager that connects with the given identity. A serialized copy does not keep the identity. */
+    public SpaceTransactions(SpaceAddress address, Identity identity) {
+        this.address = address;
+        this.identity = identity;
     }
 
     /** Returns the identity and network address of the space. */
@@ -206,7 +218,7 @@ public final class SpaceTransactions implements TransactionManager, ReferentUuid
     }
 
     private static RemoteException unexpected(TransactionException problem) {
-        return new RemoteException("the space sent an unexpected reply", problem);
+        return new RemoteException("the space sent an unexpected reply to a transaction request", problem);
     }
 
     /** Returns whether this is the manager of the given space. */
@@ -216,14 +228,18 @@ public final class SpaceTransactions implements TransactionManager, ReferentUuid
 
     /** Waits until the space knows the transaction, if it was just begun by a client other than {@code user}. */
     void awaitBegun(long id, SpaceClient user) {
-        SpaceClient creator = SpaceClients.sharedIfAny(address);
+        SpaceClient creator = SpaceClients.sharedIfAny(address, identity());
         if (creator != null && creator != user) {
             creator.transactions().awaitBegun(id);
         }
     }
 
     private SpaceClient client() throws RemoteException {
-        return BlockingCalls.shared(address);
+        return BlockingCalls.shared(address, identity());
+    }
+
+    private Identity identity() {
+        return identity == null ? ProcessCredentials.identity() : identity;
     }
 
     @Override
@@ -243,7 +259,7 @@ public final class SpaceTransactions implements TransactionManager, ReferentUuid
 
     /** Waits until the space knows all begun transactions, because the recipient may also receive a transaction id. */
     private void writeObject(ObjectOutputStream out) throws IOException {
-        SpaceClient creator = SpaceClients.sharedIfAny(address);
+        SpaceClient creator = SpaceClients.sharedIfAny(address, identity());
         if (creator != null) {
             creator.transactions().awaitAllBegun();
         }

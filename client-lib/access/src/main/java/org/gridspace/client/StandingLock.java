@@ -12,9 +12,9 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues for a lock of a space and then holds it, without occupying a thread, until this object is closed or the
- * client's session ends for any reason. The lock serves as a liveness signal: the next process in the queue acquires it
- * when the holder is gone. Thread-safe.
+ * Acquires a distributed lock asynchronously, and holds it until this object is closed or the client's session ends.
+ * Neither waiting nor holding occupies a thread. The lock serves as a liveness signal: the next process in the queue
+ * acquires it when the holder is gone. Thread-safe.
  */
 @Internal
 public final class StandingLock implements AutoCloseable {

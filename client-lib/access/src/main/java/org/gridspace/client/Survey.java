@@ -15,7 +15,8 @@ import org.gridspace.vocabulary.MatchKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs read-only queries against a space without blocking, using the session of one {@link SpaceClient}. Thread-safe.
+ * Runs read-only inspection queries against a space without blocking, using the session of one {@link SpaceClient}.
+ * Thread-safe.
  */
 @Internal
 public final class Survey {
@@ -53,7 +54,10 @@ public final class Survey {
             try {
                 found.add(wanted.unpack(item.entry()));
             } catch (EntryUnusable e) {
-                LOG.log(Level.DEBUG, "skipping an entry that cannot be unpacked", e);
+                LOG.log(
+                        Level.DEBUG,
+                        "skipping a matching entry of the space, because this process cannot unpack it",
+                        e);
             }
         }
         return page.last() || page.items().isEmpty() || found.size() >= open.maxEntries()

@@ -13,7 +13,10 @@ import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks a batch take, from looking up the templates' type ids to the outcome. Thread-safe. */
+/**
+ * Tracks one request to take many entries, from the lookup of its templates' type IDs until its outcome arrives.
+ * Thread-safe.
+ */
 final class TakeBatchCall extends WaitingCall<List<PackedEntry>> {
     private final long transaction;
     private final List<PackedTemplate> templates;

@@ -14,8 +14,9 @@ import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
 /**
- * Sends a client's requests that begin, enlist, join and end transactions. It caches the number by which the space
- * knows each transaction of an external manager for as long as the program refers to that transaction. Thread-safe.
+ * Sends a client's requests that begin, enlist, join and end transactions. A space assigns its own number to each
+ * transaction of an external transaction manager. This class caches that number for as long as the program refers to
+ * the transaction. Thread-safe.
  */
 final class TransactionCalls {
     private final SpaceClient client;
@@ -78,7 +79,7 @@ final class TransactionCalls {
         long id = transaction.id;
         boolean sent = false;
         try {
-            byte[] manager = TransactionRelayRegistry.serializeForSpace(transaction.mgr, client.address());
+            byte[] manager = TransactionRelayRegistry.serializeForSpace(transaction.mgr, client);
             new SimpleCall<>(Reply.Enlisted.class, (Reply.Enlisted reply, long at) -> reply.transaction())
                     .send(client.session(), 0, sequence -> new Request.Enlist(sequence, number(), id, manager))
                     .whenComplete((number, problem) -> {
@@ -100,7 +101,7 @@ final class TransactionCalls {
     /** Adds an external participant to a transaction of the space's own manager. */
     CompletableFuture<Void> join(long number, TransactionParticipant participant, long crashCount)
             throws RemoteException {
-        byte[] bytes = TransactionRelayRegistry.serializeForSpace(participant, client.address());
+        byte[] bytes = TransactionRelayRegistry.serializeForSpace(participant, client);
         return SimpleCall.withoutResult(Reply.Done.class)
                 .send(client.session(), 0, sequence -> new Request.Join(sequence, number, crashCount, bytes));
     }

@@ -9,7 +9,10 @@ import net.jini.core.transaction.server.NestableServerTransaction;
 import net.jini.core.transaction.server.ServerTransaction;
 import org.jspecify.annotations.Nullable;
 
-/** Maps a Jini transaction to the number by which a space knows it, enlisting the space if necessary. Stateless. */
+/**
+ * Finds the number that identifies a Jini transaction in a space. If necessary, it first makes the space a participant
+ * in the transaction. Stateless.
+ */
 final class TransactionEnlister {
     private TransactionEnlister() {}
 

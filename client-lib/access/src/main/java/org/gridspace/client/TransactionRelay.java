@@ -12,6 +12,7 @@ import net.jini.core.transaction.TransactionException;
 import net.jini.export.Exporter;
 import org.gridspace.jeri.GuardedExport;
 import org.gridspace.jeri.ProxyFilter;
+import org.gridspace.keys.Identity;
 
 /**
  * Forwards calls from spaces to a transaction manager or participant whose proxy can be used only in this process. The
@@ -32,11 +33,12 @@ final class TransactionRelay<T extends Remote> implements InvocationHandler, Aut
      *
      * @param methods the names of the methods to forward
      */
-    TransactionRelay(Class<T> type, Set<String> methods, String host, T target) throws ExportException {
+    TransactionRelay(Class<T> type, Set<String> methods, String host, Identity member, T target)
+            throws ExportException {
         this.target = target;
         this.exportedProxy =
                 type.cast(Proxy.newProxyInstance(TransactionRelay.class.getClassLoader(), new Class<?>[] {type}, this));
-        this.exporter = new GuardedExport(methods::contains, method -> new ProxyFilter()).on(host, host);
+        this.exporter = new GuardedExport(methods::contains, method -> new ProxyFilter(), member).on(host, host);
         this.stub = type.cast(exporter.export(exportedProxy));
     }
 
@@ -66,8 +68,8 @@ final class TransactionRelay<T extends Remote> implements InvocationHandler, Aut
             if (e.getCause() instanceof TransactionException problem) {
                 throw problem;
             }
-            throw new RemoteException(
-                    "the forwarded call failed with " + e.getCause()); // the space may lack the cause's class
+            throw new RemoteException("a transaction call that this process forwarded for the space failed with "
+                    + e.getCause()); // the space may lack the cause's class
         }
     }
 }

@@ -13,15 +13,16 @@ import java.util.Set;
 import net.jini.core.transaction.server.TransactionManager;
 import net.jini.core.transaction.server.TransactionParticipant;
 import net.jini.id.ReferentUuid;
+import org.gridspace.keys.Identity;
 import org.gridspace.vocabulary.ChunkHash;
 
 /**
- * Serializes external transaction managers and participants in a form that a space accepts. A proxy with classes that
- * the space does not allow stays in this process, and the space receives a relay to it, so that only the space decides
- * which classes it loads.
+ * Serializes external transaction managers and participants in a form that a space accepts. If the space does not allow
+ * the classes of a proxy, the proxy stays in this process, and the space receives a relay that forwards calls to it.
+ * The space therefore keeps control of which classes it loads.
  *
  * <p>Relays are process-wide, like managers: a space may call one for as long as a transaction lasts, even if the
- * program no longer refers to it. Thread-safe.
+ * program no longer refers to the relay. Thread-safe.
  */
 final class TransactionRelayRegistry {
     /** Maximum number of relays. Beyond this, the least recently used relay is closed. */
@@ -45,8 +46,8 @@ final class TransactionRelayRegistry {
 
     private TransactionRelayRegistry() {}
 
-    /** Identifies a relay by its interface, its target's identity, and the local address at which spaces call it. */
-    private record Key(Class<?> type, String identity, String host) {}
+    /** Identifies a relay by its interface, its target, and the address and member at which spaces call it. */
+    private record Key(Class<?> type, String identity, String host, Identity member) {}
 
     /**
      * Serializes a manager, or a relay to it, for sending to a space.
@@ -54,36 +55,37 @@ final class TransactionRelayRegistry {
      * @throws MarshalException if the manager cannot be serialized
      * @throws RemoteException if a relay is needed and cannot be exported
      */
-    static byte[] serializeForSpace(TransactionManager manager, SpaceAddress space) throws RemoteException {
+    static byte[] serializeForSpace(TransactionManager manager, SpaceClient client) throws RemoteException {
         SerializedProxy plain = SerializedProxy.of(manager);
         if (plain.isReadable()) {
             return plain.bytes();
         }
         String identity = identity(manager, plain);
-        TransactionManager stub = stub(TransactionManager.class, MANAGER_METHODS, identity, manager, space);
+        TransactionManager stub = stub(TransactionManager.class, MANAGER_METHODS, identity, manager, client);
         return SerializedProxy.of(new RelayedManager(identity, stub)).bytes();
     }
 
     /** Serializes a participant, or a relay to it, for sending to a space. */
-    static byte[] serializeForSpace(TransactionParticipant participant, SpaceAddress space) throws RemoteException {
+    static byte[] serializeForSpace(TransactionParticipant participant, SpaceClient client) throws RemoteException {
         SerializedProxy plain = SerializedProxy.of(participant);
         if (plain.isReadable()) {
             return plain.bytes();
         }
         String identity = identity(participant, plain);
-        return SerializedProxy.of(stub(TransactionParticipant.class, PARTICIPANT_METHODS, identity, participant, space))
+        return SerializedProxy.of(
+                        stub(TransactionParticipant.class, PARTICIPANT_METHODS, identity, participant, client))
                 .bytes();
     }
 
     @SuppressWarnings("unchecked") // the key includes the type
     private static <T extends Remote> T stub(
-            Class<T> type, Set<String> methods, String identity, T target, SpaceAddress space) throws RemoteException {
+            Class<T> type, Set<String> methods, String identity, T target, SpaceClient client) throws RemoteException {
         try {
-            var key = new Key(type, identity, ownAddress(space));
+            var key = new Key(type, identity, ownAddress(client.address()), client.identity());
             synchronized (OPEN) {
                 var relay = (TransactionRelay<T>) OPEN.get(key);
                 if (relay == null) {
-                    relay = new TransactionRelay<>(type, methods, key.host, target);
+                    relay = new TransactionRelay<>(type, methods, key.host, key.member, target);
                     OPEN.put(key, relay);
                 }
                 relay.setTarget(target);
@@ -92,7 +94,7 @@ final class TransactionRelayRegistry {
         } catch (IOException | SecurityException e) {
             throw new RemoteException(
                     "the space cannot deserialize this " + type.getSimpleName()
-                            + ", and this process cannot export a relay to forward the calls",
+                            + ", and this process cannot open an endpoint to forward the space's calls to it",
                     e);
         }
     }

@@ -7,8 +7,8 @@ import org.gridspace.codec.EntryCodec;
 import org.gridspace.task.heap.Cell;
 
 /**
- * The names of the classes that may be deserialized from named shared objects, which are the same as for entries. The
- * names cannot be enumerated, so only {@link #contains} is meaningful. Thread-safe.
+ * The names of the classes that may be deserialized from shared objects that programs look up by name. The same classes
+ * are allowed in entries. The names cannot be enumerated, so only {@link #contains} is meaningful. Thread-safe.
  */
 final class TrustedClassNames extends AbstractSet<String> {
     private final EntryCodec codec;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import net.jini.core.entry.Entry;
 import org.gridspace.codec.EntryCodec;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.vocabulary.Comparison;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,7 +115,8 @@ class QueryTest {
         }
         for (Query<Order> query : List.of(
                 ORDERS.where("price").atMost(limit), ORDERS.where("price").atLeast(limit))) {
-            assertThat(new BigDecimal(ValueText.describe(value(query)).toString()))
+            assertThat(new BigDecimal(
+                            FieldValueTextConverter.describe(value(query)).toString()))
                     .isEqualByComparingTo(limit);
         }
     }

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The following classes are trusted, so their code may run during decoding: JDK value classes, all classes from the
  * code sources of this codec's entry classes, the declared types of entry fields, and the classes listed in
- * {@value #PROPERTY}. {@linkplain PassiveClassDetector Passive} classes from any code source are also allowed, but only in
- * positions where none of their code runs. Gridspace and Jini classes are allowed only if they are value classes.
+ * {@value #PROPERTY}. {@linkplain PassiveClassDetector Passive} classes from any code source are also allowed, but only
+ * at positions in a value where deserialization runs none of their code. Gridspace and Jini classes are allowed only if
+ * they are value classes.
  *
  * <p>Thread-safe.
  */
@@ -132,7 +133,7 @@ final class AllowList {
                 ? Arrays.stream(element.getInterfaces()).allMatch(this::permits)
                 : matches(element.getName())
                         || (PrivilegedReflection.isJdkClass(element)
-                                ? JdkValueClasses.isValue(element)
+                                ? SafeJdkClasses.isValue(element)
                                 : isFromTrustedSource(element));
         if (permitted) {
             classes.put(element, true); // an allowed class stays allowed

@@ -10,9 +10,12 @@ import java.util.ArrayList;
 final class ArrayCodecs {
     private ArrayCodecs() {}
 
-    static void register() {
-        CodecRegistry.add(TypeTag.BYTES, byte[].class, ArrayCodecs::writeBytes, in -> in.readBytes(in.byteLength(1)));
-        CodecRegistry.add(
+    static void registerBytes(CodecRegistry registry) {
+        registry.add(TypeTag.BYTES, byte[].class, ArrayCodecs::writeBytes, in -> in.readBytes(in.byteLength(1)));
+    }
+
+    static void register(CodecRegistry registry) {
+        registry.add(
                 TypeTag.BOOLEANS,
                 boolean[].class,
                 (ValueWriter out, boolean[] array) -> {
@@ -22,7 +25,7 @@ final class ArrayCodecs {
                     }
                 },
                 ArrayCodecs::readBooleans);
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.SHORTS,
                 short[].class,
                 (ValueWriter out, short[] array) -> {
@@ -38,7 +41,7 @@ final class ArrayCodecs {
                     }
                     return array;
                 });
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.CHARACTERS,
                 char[].class,
                 (ValueWriter out, char[] array) -> {
@@ -54,13 +57,13 @@ final class ArrayCodecs {
                     }
                     return array;
                 });
-        registerIntegers();
-        registerFloats();
-        CodecRegistry.reading(TypeTag.OBJECTS, ArrayCodecs::readObjects);
+        registerIntegers(registry);
+        registerFloats(registry);
+        registry.reading(TypeTag.OBJECTS, ArrayCodecs::readObjects);
     }
 
-    private static void registerIntegers() {
-        CodecRegistry.add(
+    private static void registerIntegers(CodecRegistry registry) {
+        registry.add(
                 TypeTag.INTEGERS,
                 int[].class,
                 (ValueWriter out, int[] array) -> {
@@ -76,7 +79,7 @@ final class ArrayCodecs {
                     }
                     return array;
                 });
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.LONGS,
                 long[].class,
                 (ValueWriter out, long[] array) -> {
@@ -94,8 +97,8 @@ final class ArrayCodecs {
                 });
     }
 
-    private static void registerFloats() {
-        CodecRegistry.add(
+    private static void registerFloats(CodecRegistry registry) {
+        registry.add(
                 TypeTag.FLOATS,
                 float[].class,
                 (ValueWriter out, float[] array) -> {
@@ -111,7 +114,7 @@ final class ArrayCodecs {
                     }
                     return array;
                 });
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.DOUBLES,
                 double[].class,
                 (ValueWriter out, double[] array) -> {

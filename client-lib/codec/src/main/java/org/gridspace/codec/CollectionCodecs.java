@@ -30,51 +30,55 @@ import org.jspecify.annotations.Nullable;
 final class CollectionCodecs {
     private CollectionCodecs() {}
 
-    static void register() {
-        ordered(TypeTag.ARRAY_LIST, ArrayList.class, elements -> elements);
-        ordered(TypeTag.LINKED_LIST, LinkedList.class, LinkedList::new);
-        ordered(TypeTag.ARRAY_DEQUE, ArrayDeque.class, ArrayDeque::new);
-        ordered(TypeTag.VECTOR, Vector.class, Vector::new);
-        ordered(TypeTag.COPY_ON_WRITE_LIST, CopyOnWriteArrayList.class, CopyOnWriteArrayList::new);
-        ordered(TypeTag.CONCURRENT_QUEUE, ConcurrentLinkedQueue.class, ConcurrentLinkedQueue::new);
-        ordered(TypeTag.CONCURRENT_DEQUE, ConcurrentLinkedDeque.class, ConcurrentLinkedDeque::new);
-        ordered(TypeTag.AS_LIST, Arrays.asList().getClass(), elements -> Arrays.asList(elements.toArray()));
-        ordered(TypeTag.IMMUTABLE_LIST, List.of().getClass(), CollectionCodecs::immutableList);
-        CodecRegistry.alias(List.of(1).getClass(), List.of().getClass());
-        ordered(TypeTag.EMPTY_LIST, Collections.emptyList().getClass(), elements -> Collections.emptyList());
+    static void register(CodecRegistry registry) {
+        ordered(registry, TypeTag.ARRAY_LIST, ArrayList.class, elements -> elements);
+        ordered(registry, TypeTag.LINKED_LIST, LinkedList.class, LinkedList::new);
+        ordered(registry, TypeTag.ARRAY_DEQUE, ArrayDeque.class, ArrayDeque::new);
+        ordered(registry, TypeTag.VECTOR, Vector.class, Vector::new);
+        ordered(registry, TypeTag.COPY_ON_WRITE_LIST, CopyOnWriteArrayList.class, CopyOnWriteArrayList::new);
+        ordered(registry, TypeTag.CONCURRENT_QUEUE, ConcurrentLinkedQueue.class, ConcurrentLinkedQueue::new);
+        ordered(registry, TypeTag.CONCURRENT_DEQUE, ConcurrentLinkedDeque.class, ConcurrentLinkedDeque::new);
+        ordered(registry, TypeTag.AS_LIST, Arrays.asList().getClass(), elements -> Arrays.asList(elements.toArray()));
+        ordered(registry, TypeTag.IMMUTABLE_LIST, List.of().getClass(), CollectionCodecs::immutableList);
+        registry.alias(List.of(1).getClass(), List.of().getClass());
+        ordered(registry, TypeTag.EMPTY_LIST, Collections.emptyList().getClass(), elements -> Collections.emptyList());
         ordered(
+                registry,
                 TypeTag.SINGLETON_LIST,
                 Collections.singletonList(1).getClass(),
                 elements -> Collections.singletonList(only(elements)));
-        comparing(TypeTag.LINKED_HASH_SET, LinkedHashSet.class, LinkedHashSet::new);
-        comparing(TypeTag.COPY_ON_WRITE_SET, CopyOnWriteArraySet.class, CopyOnWriteArraySet::new);
-        ordered(TypeTag.EMPTY_SET, Collections.emptySet().getClass(), elements -> Collections.emptySet());
+        comparing(registry, TypeTag.LINKED_HASH_SET, LinkedHashSet.class, LinkedHashSet::new);
+        comparing(registry, TypeTag.COPY_ON_WRITE_SET, CopyOnWriteArraySet.class, CopyOnWriteArraySet::new);
+        ordered(registry, TypeTag.EMPTY_SET, Collections.emptySet().getClass(), elements -> Collections.emptySet());
         ordered(
+                registry,
                 TypeTag.SINGLETON_SET,
                 Collections.singleton(1).getClass(),
                 elements -> Collections.singleton(only(elements)));
-        unordered(TypeTag.HASH_SET, HashSet.class, HashSet::new);
-        unordered(TypeTag.IMMUTABLE_SET, Set.of().getClass(), elements -> Set.of(elements.toArray()));
-        CodecRegistry.alias(Set.of(1).getClass(), Set.of().getClass());
-        sorted(TypeTag.TREE_SET, TreeSet.class, TreeSet::new);
-        sorted(TypeTag.SKIP_LIST_SET, ConcurrentSkipListSet.class, ConcurrentSkipListSet::new);
-        CodecRegistry.reading(TypeTag.ENUM_SET, CollectionCodecs::readEnumSet);
+        unordered(registry, TypeTag.HASH_SET, HashSet.class, HashSet::new);
+        unordered(registry, TypeTag.IMMUTABLE_SET, Set.of().getClass(), elements -> Set.of(elements.toArray()));
+        registry.alias(Set.of(1).getClass(), Set.of().getClass());
+        sorted(registry, TypeTag.TREE_SET, TreeSet.class, TreeSet::new);
+        sorted(registry, TypeTag.SKIP_LIST_SET, ConcurrentSkipListSet.class, ConcurrentSkipListSet::new);
+        registry.reading(TypeTag.ENUM_SET, CollectionCodecs::readEnumSet);
     }
 
     /** Registers an ordered collection that calls no method of its elements during decoding. */
-    private static void ordered(int tag, Class<?> type, Function<List<Object>, Collection<?>> maker) {
-        ordered(tag, type);
-        CodecRegistry.reading(tag, in -> maker.apply(readElements(in, false)));
+    private static void ordered(
+            CodecRegistry registry, int tag, Class<?> type, Function<List<Object>, Collection<?>> maker) {
+        ordered(registry, tag, type);
+        registry.reading(tag, in -> maker.apply(readElements(in, false)));
     }
 
     /** Registers an ordered collection that compares its elements for equality during decoding. */
-    private static void comparing(int tag, Class<?> type, Function<List<Object>, Collection<?>> maker) {
-        ordered(tag, type);
-        CodecRegistry.reading(tag, in -> maker.apply(readElements(in, true)));
+    private static void comparing(
+            CodecRegistry registry, int tag, Class<?> type, Function<List<Object>, Collection<?>> maker) {
+        ordered(registry, tag, type);
+        registry.reading(tag, in -> maker.apply(readElements(in, true)));
     }
 
-    private static void ordered(int tag, Class<?> type) {
-        CodecRegistry.writing(type, (out, value) -> {
+    private static void ordered(CodecRegistry registry, int tag, Class<?> type) {
+        registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
             writeElements(out, (Collection<?>) value);
@@ -82,8 +86,9 @@ final class CollectionCodecs {
         });
     }
 
-    private static void unordered(int tag, Class<?> type, Function<List<Object>, Collection<?>> maker) {
-        CodecRegistry.writing(type, (out, value) -> {
+    private static void unordered(
+            CodecRegistry registry, int tag, Class<?> type, Function<List<Object>, Collection<?>> maker) {
+        registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
             var sorted = new ByteRangeSorter(out);
@@ -95,7 +100,7 @@ final class CollectionCodecs {
             out.writeByte(TypeTag.END);
             out.leave();
         });
-        CodecRegistry.reading(tag, in -> {
+        registry.reading(tag, in -> {
             in.enter();
             var elements = new ArrayList<@Nullable Object>();
             while (in.more()) {
@@ -107,15 +112,18 @@ final class CollectionCodecs {
     }
 
     private static void sorted(
-            int tag, Class<?> type, Function<@Nullable Comparator<Object>, SortedSet<Object>> maker) {
-        CodecRegistry.writing(type, (out, value) -> {
+            CodecRegistry registry,
+            int tag,
+            Class<?> type,
+            Function<@Nullable Comparator<Object>, SortedSet<Object>> maker) {
+        registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
             out.putValue(((SortedSet<?>) value).comparator());
             writeElements(out, (SortedSet<?>) value);
             out.leave();
         });
-        CodecRegistry.reading(tag, in -> {
+        registry.reading(tag, in -> {
             in.enter();
             SortedSet<Object> set = maker.apply(readComparator(in));
             while (in.more()) {
@@ -159,7 +167,8 @@ final class CollectionCodecs {
 
     static <T> T only(List<T> elements) {
         if (elements.size() != 1) {
-            throw new IllegalArgumentException("a singleton collection must have exactly one element");
+            throw new IllegalArgumentException(
+                    "malformed stored value: a singleton collection must have exactly one element");
         }
         return elements.get(0);
     }

@@ -22,9 +22,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes the unmodifiable and synchronized views of {@link Collections} as the kind of view and the
- * backing collection. A view of a hash map is therefore independent of insertion order, like the map itself. The
- * backing collection is private to the JDK, so it is captured by serializing the view.
+ * Encodes and decodes the unmodifiable and synchronized views of {@link Collections}. The encoding consists of the kind
+ * of view and the backing collection. A view of a hash map is therefore independent of insertion order, like the map
+ * itself. The backing collection is private to the JDK, so it is captured by serializing the view.
  */
 final class CollectionViewCodec {
     private static final List<Function<Object, Object>> VIEWS = new ArrayList<>();
@@ -32,31 +32,31 @@ final class CollectionViewCodec {
     private CollectionViewCodec() {}
 
     /** Registers the views. Their order is part of the format and must not change. */
-    static void register() {
-        view(List.of(new ArrayList<>()), c -> Collections.unmodifiableCollection((Collection<?>) c));
-        view(List.of(new ArrayList<>(), new LinkedList<>()), c -> Collections.unmodifiableList((List<?>) c));
-        view(List.of(Set.of()), c -> Collections.unmodifiableSet((Set<?>) c));
-        view(List.of(new TreeSet<>()), c -> Collections.unmodifiableSortedSet((SortedSet<?>) c));
-        view(List.of(new TreeSet<>()), c -> Collections.unmodifiableNavigableSet((NavigableSet<?>) c));
-        view(List.of(Map.of()), c -> Collections.unmodifiableMap((Map<?, ?>) c));
-        view(List.of(new TreeMap<>()), c -> Collections.unmodifiableSortedMap((SortedMap<?, ?>) c));
-        view(List.of(new TreeMap<>()), c -> Collections.unmodifiableNavigableMap((NavigableMap<?, ?>) c));
-        view(List.of(new ArrayList<>()), c -> Collections.synchronizedCollection((Collection<?>) c));
-        view(List.of(new ArrayList<>(), new LinkedList<>()), c -> Collections.synchronizedList((List<?>) c));
-        view(List.of(Set.of()), c -> Collections.synchronizedSet((Set<?>) c));
-        view(List.of(new TreeSet<>()), c -> Collections.synchronizedSortedSet((SortedSet<?>) c));
-        view(List.of(new TreeSet<>()), c -> Collections.synchronizedNavigableSet((NavigableSet<?>) c));
-        view(List.of(Map.of()), c -> Collections.synchronizedMap((Map<?, ?>) c));
-        view(List.of(new TreeMap<>()), c -> Collections.synchronizedSortedMap((SortedMap<?, ?>) c));
-        view(List.of(new TreeMap<>()), c -> Collections.synchronizedNavigableMap((NavigableMap<?, ?>) c));
-        CodecRegistry.reading(TypeTag.VIEW, CollectionViewCodec::read);
+    static void register(CodecRegistry registry) {
+        view(registry, List.of(new ArrayList<>()), c -> Collections.unmodifiableCollection((Collection<?>) c));
+        view(registry, List.of(new ArrayList<>(), new LinkedList<>()), c -> Collections.unmodifiableList((List<?>) c));
+        view(registry, List.of(Set.of()), c -> Collections.unmodifiableSet((Set<?>) c));
+        view(registry, List.of(new TreeSet<>()), c -> Collections.unmodifiableSortedSet((SortedSet<?>) c));
+        view(registry, List.of(new TreeSet<>()), c -> Collections.unmodifiableNavigableSet((NavigableSet<?>) c));
+        view(registry, List.of(Map.of()), c -> Collections.unmodifiableMap((Map<?, ?>) c));
+        view(registry, List.of(new TreeMap<>()), c -> Collections.unmodifiableSortedMap((SortedMap<?, ?>) c));
+        view(registry, List.of(new TreeMap<>()), c -> Collections.unmodifiableNavigableMap((NavigableMap<?, ?>) c));
+        view(registry, List.of(new ArrayList<>()), c -> Collections.synchronizedCollection((Collection<?>) c));
+        view(registry, List.of(new ArrayList<>(), new LinkedList<>()), c -> Collections.synchronizedList((List<?>) c));
+        view(registry, List.of(Set.of()), c -> Collections.synchronizedSet((Set<?>) c));
+        view(registry, List.of(new TreeSet<>()), c -> Collections.synchronizedSortedSet((SortedSet<?>) c));
+        view(registry, List.of(new TreeSet<>()), c -> Collections.synchronizedNavigableSet((NavigableSet<?>) c));
+        view(registry, List.of(Map.of()), c -> Collections.synchronizedMap((Map<?, ?>) c));
+        view(registry, List.of(new TreeMap<>()), c -> Collections.synchronizedSortedMap((SortedMap<?, ?>) c));
+        view(registry, List.of(new TreeMap<>()), c -> Collections.synchronizedNavigableMap((NavigableMap<?, ?>) c));
+        registry.reading(TypeTag.VIEW, CollectionViewCodec::read);
     }
 
-    private static void view(List<Object> samples, Function<Object, Object> maker) {
+    private static void view(CodecRegistry registry, List<Object> samples, Function<Object, Object> maker) {
         int kind = VIEWS.size();
         VIEWS.add(maker);
         for (Object sample : samples) {
-            CodecRegistry.writing(maker.apply(sample).getClass(), (out, value) -> {
+            registry.writing(maker.apply(sample).getClass(), (out, value) -> {
                 out.enter(value);
                 out.writeByte(TypeTag.VIEW);
                 out.writeByte(kind);
@@ -84,8 +84,9 @@ final class CollectionViewCodec {
             capturing.writeObject(view);
             Object caught = capturing.caught;
             if (caught == null) {
-                throw new UnwritableValueException("cannot find the backing collection of "
-                        + view.getClass().getName());
+                throw new UnwritableValueException(
+                        "cannot store a collection view, because the collection behind it is not accessible: "
+                                + view.getClass().getName());
             }
             return caught;
         } catch (IOException e) {

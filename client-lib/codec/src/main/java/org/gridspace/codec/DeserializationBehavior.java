@@ -2,7 +2,7 @@ package org.gridspace.codec;
 
 import java.util.Set;
 
-/** Describes how a class uses the objects that it contains while Java serialization reads one of its instances. */
+/** Describes what a class does with its nested objects while Java serialization reads one of its instances. */
 enum DeserializationBehavior {
     /** Only stores the contained objects. */
     HOLDS {

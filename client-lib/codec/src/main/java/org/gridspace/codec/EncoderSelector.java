@@ -23,16 +23,16 @@ final class EncoderSelector {
         return ENCODERS.get(type);
     }
 
-    static void register() {
-        CodecRegistry.reading(TypeTag.ENUM, EncoderSelector::readEnum);
-        CodecRegistry.add(
+    static void register(CodecRegistry registry) {
+        registry.reading(TypeTag.ENUM, EncoderSelector::readEnum);
+        registry.add(
                 TypeTag.CLASS,
                 Class.class,
                 (ValueWriter out, Class<?> value) -> out.putText(value.getName()),
                 in -> in.classes().named(in.text()));
-        CodecRegistry.reading(TypeTag.OBJECT, in -> FieldByFieldCodec.read(in, false));
-        CodecRegistry.reading(TypeTag.RECORD, in -> FieldByFieldCodec.read(in, true));
-        CodecRegistry.reading(TypeTag.SERIALIZED, JavaSerializationCodec::read);
+        registry.reading(TypeTag.OBJECT, in -> FieldByFieldCodec.read(in, false));
+        registry.reading(TypeTag.RECORD, in -> FieldByFieldCodec.read(in, true));
+        registry.reading(TypeTag.SERIALIZED, JavaSerializationCodec::read);
     }
 
     private static ValueEncoder choose(Class<?> type) {

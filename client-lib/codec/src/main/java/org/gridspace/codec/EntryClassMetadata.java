@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the reflection data of an entry class or a record class: its entry type, its fields in the order of that type,
- * and its constructor. For a record, these are its components and its canonical constructor. Immutable.
+ * and its constructor. For a record, the fields are its components, and the constructor is the canonical one.
+ * Immutable.
  */
 final class EntryClassMetadata {
     private static final ClassValue<EntryClassMetadata> PLANS = new ClassValue<>() {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each public field is encoded separately, so an object shared by two fields is decoded as two objects. Two field
  * values match if their bytes are equal. Equal values have equal bytes, regardless of the insertion order of a
- * {@link java.util.HashMap} or of how references are shared. The class and the scale are part of the encoding: an
- * {@code ArrayList} never matches a {@code LinkedList}, and the decimal 1.0 does not match 1.00.
+ * {@link java.util.HashMap} or of how references are shared. A value's class and a decimal's scale are part of the
+ * encoding: an {@code ArrayList} never matches a {@code LinkedList}, and the decimal 1.0 does not match 1.00.
  *
  * <p>The following values are stored with Java serialization. They match by their serialized bytes, which can differ
  * for equal values.
@@ -204,7 +204,8 @@ public final class EntryCodec {
      */
     public Entry unpack(PackedEntry packed) throws UnusableEntryException {
         if (packed.type().levels().isEmpty()) {
-            throw new IllegalArgumentException("the null template cannot be unpacked as an entry");
+            throw new IllegalArgumentException(
+                    "cannot create an entry object from the null template, which has no class and no fields");
         }
         EntryClassRegistry.DecodingPlan reading = classes.find(packed.type());
         if (reading.plan().isRecord()) {
@@ -225,7 +226,8 @@ public final class EntryCodec {
      */
     public Object unpackObject(PackedEntry packed) throws UnusableEntryException {
         if (packed.type().levels().isEmpty()) {
-            throw new IllegalArgumentException("the null template cannot be unpacked as an entry");
+            throw new IllegalArgumentException(
+                    "cannot create an entry object from the null template, which has no class and no fields");
         }
         EntryClassRegistry.DecodingPlan reading = classes.find(packed.type());
         byte[] fields = reading.fields(packed.fields());

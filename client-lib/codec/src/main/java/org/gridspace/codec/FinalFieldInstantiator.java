@@ -163,7 +163,8 @@ final class FinalFieldInstantiator {
         } else if (primitive instanceof Double value) {
             out.writeDouble(value);
         } else {
-            throw new ClassCastException("the value of a primitive field is not a boxed primitive");
+            throw new ClassCastException(
+                    "cannot restore a stored object: the value of a primitive field is not a boxed primitive");
         }
     }
 

@@ -55,7 +55,8 @@ public final class HashingCostGuard {
         boolean container = isContainer(read);
         for (Object part : parts(read)) {
             if (container && isContainer(part) && !complete.contains(part)) {
-                throw new InvalidObjectException("the stream has a collection that contains itself");
+                throw new InvalidObjectException(
+                        "the serialized value is refused: it has a collection that contains itself");
             }
             cost += part == null ? 1 : costs.getOrDefault(part, 1L);
             if (cost > limit) {
@@ -71,7 +72,7 @@ public final class HashingCostGuard {
         }
         if (total > limit) {
             throw new InvalidObjectException(
-                    "the stream has so many shared references that computing hash codes would take too long");
+                    "the serialized value is refused: it has so many shared references that computing hash codes would take too long");
         }
     }
 

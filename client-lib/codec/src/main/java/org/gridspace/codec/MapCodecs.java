@@ -22,33 +22,35 @@ import org.jspecify.annotations.Nullable;
 final class MapCodecs {
     private MapCodecs() {}
 
-    static void register() {
-        ordered(TypeTag.LINKED_HASH_MAP, LinkedHashMap.class, LinkedHashMap::new);
-        ordered(TypeTag.EMPTY_MAP, Collections.emptyMap().getClass(), entries -> Collections.emptyMap());
-        ordered(TypeTag.SINGLETON_MAP, Collections.singletonMap(1, 1).getClass(), MapCodecs::singletonMap);
-        unordered(TypeTag.HASH_MAP, HashMap.class, HashMap::new);
-        unordered(TypeTag.HASHTABLE, Hashtable.class, Hashtable::new);
-        unordered(TypeTag.CONCURRENT_MAP, ConcurrentHashMap.class, ConcurrentHashMap::new);
-        unordered(TypeTag.IMMUTABLE_MAP, Map.of().getClass(), Map::copyOf);
-        CodecRegistry.alias(Map.of(1, 1).getClass(), Map.of().getClass());
-        sorted(TypeTag.TREE_MAP, TreeMap.class, TreeMap::new);
-        sorted(TypeTag.SKIP_LIST_MAP, ConcurrentSkipListMap.class, ConcurrentSkipListMap::new);
-        CodecRegistry.writing(EnumMap.class, MapCodecs::writeEnumMap);
-        CodecRegistry.reading(TypeTag.ENUM_MAP, MapCodecs::readEnumMap);
+    static void register(CodecRegistry registry) {
+        ordered(registry, TypeTag.LINKED_HASH_MAP, LinkedHashMap.class, LinkedHashMap::new);
+        ordered(registry, TypeTag.EMPTY_MAP, Collections.emptyMap().getClass(), entries -> Collections.emptyMap());
+        ordered(registry, TypeTag.SINGLETON_MAP, Collections.singletonMap(1, 1).getClass(), MapCodecs::singletonMap);
+        unordered(registry, TypeTag.HASH_MAP, HashMap.class, HashMap::new);
+        unordered(registry, TypeTag.HASHTABLE, Hashtable.class, Hashtable::new);
+        unordered(registry, TypeTag.CONCURRENT_MAP, ConcurrentHashMap.class, ConcurrentHashMap::new);
+        unordered(registry, TypeTag.IMMUTABLE_MAP, Map.of().getClass(), Map::copyOf);
+        registry.alias(Map.of(1, 1).getClass(), Map.of().getClass());
+        sorted(registry, TypeTag.TREE_MAP, TreeMap.class, TreeMap::new);
+        sorted(registry, TypeTag.SKIP_LIST_MAP, ConcurrentSkipListMap.class, ConcurrentSkipListMap::new);
+        registry.writing(EnumMap.class, MapCodecs::writeEnumMap);
+        registry.reading(TypeTag.ENUM_MAP, MapCodecs::readEnumMap);
     }
 
-    private static void ordered(int tag, Class<?> type, Function<Map<Object, Object>, Map<?, ?>> maker) {
-        CodecRegistry.writing(type, (out, value) -> {
+    private static void ordered(
+            CodecRegistry registry, int tag, Class<?> type, Function<Map<Object, Object>, Map<?, ?>> maker) {
+        registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
             writeEntries(out, (Map<?, ?>) value);
             out.leave();
         });
-        CodecRegistry.reading(tag, in -> maker.apply(readEntries(in, false)));
+        registry.reading(tag, in -> maker.apply(readEntries(in, false)));
     }
 
-    private static void unordered(int tag, Class<?> type, Function<Map<Object, Object>, Map<?, ?>> maker) {
-        CodecRegistry.writing(type, (out, value) -> {
+    private static void unordered(
+            CodecRegistry registry, int tag, Class<?> type, Function<Map<Object, Object>, Map<?, ?>> maker) {
+        registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
             var sorted = new ByteRangeSorter(out);
@@ -61,19 +63,22 @@ final class MapCodecs {
             out.writeByte(TypeTag.END);
             out.leave();
         });
-        CodecRegistry.reading(tag, in -> maker.apply(readEntries(in, true)));
+        registry.reading(tag, in -> maker.apply(readEntries(in, true)));
     }
 
     private static void sorted(
-            int tag, Class<?> type, Function<@Nullable Comparator<Object>, SortedMap<Object, Object>> maker) {
-        CodecRegistry.writing(type, (out, value) -> {
+            CodecRegistry registry,
+            int tag,
+            Class<?> type,
+            Function<@Nullable Comparator<Object>, SortedMap<Object, Object>> maker) {
+        registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
             out.putValue(((SortedMap<?, ?>) value).comparator());
             writeEntries(out, (Map<?, ?>) value);
             out.leave();
         });
-        CodecRegistry.reading(tag, in -> {
+        registry.reading(tag, in -> {
             in.enter();
             SortedMap<Object, Object> map = maker.apply(CollectionCodecs.readComparator(in));
             while (in.more()) {

@@ -15,9 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects passive classes: classes whose code does not process the received data while an instance is deserialized. The
- * only code that runs is the code that runs for any new instance: static initializers, no-arg constructors and, for a
- * record, the canonical constructor. Stateless.
+ * Detects passive classes, which run no code on the received data when they are deserialized. The only code that runs
+ * is the code that runs for any new instance: static initializers, no-arg constructors and, for a record, the canonical
+ * constructor. Stateless.
  */
 final class PassiveClassDetector {
     private static final ClassValue<Boolean> PASSIVE = new ClassValue<>() {
@@ -56,7 +56,7 @@ final class PassiveClassDetector {
             }
             own = own.getSuperclass();
         }
-        boolean holdsData = !Serializable.class.isAssignableFrom(own) || JdkValueClasses.isData(own);
+        boolean holdsData = !Serializable.class.isAssignableFrom(own) || SafeJdkClasses.isData(own);
         if (type.isEnum() && isContainer(type)) {
             return false; // its constants may override methods
         }

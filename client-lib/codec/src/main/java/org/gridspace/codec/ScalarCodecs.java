@@ -18,30 +18,29 @@ final class ScalarCodecs {
 
     private ScalarCodecs() {}
 
-    static void register() {
-        CodecRegistry.writing(
-                Boolean.class, (out, value) -> out.writeByte((Boolean) value ? TypeTag.TRUE : TypeTag.FALSE));
-        CodecRegistry.reading(TypeTag.FALSE, in -> false);
-        CodecRegistry.reading(TypeTag.TRUE, in -> true);
-        CodecRegistry.add(TypeTag.BYTE, Byte.class, (ValueWriter out, Byte value) -> out.writeByte(value ^ 0x80), in ->
+    static void register(CodecRegistry registry) {
+        registry.writing(Boolean.class, (out, value) -> out.writeByte((Boolean) value ? TypeTag.TRUE : TypeTag.FALSE));
+        registry.reading(TypeTag.FALSE, in -> false);
+        registry.reading(TypeTag.TRUE, in -> true);
+        registry.add(TypeTag.BYTE, Byte.class, (ValueWriter out, Byte value) -> out.writeByte(value ^ 0x80), in ->
                 (byte) (in.readByte() ^ 0x80));
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.SHORT, Short.class, (ValueWriter out, Short value) -> out.putRawShort(value ^ 0x8000), in ->
                         (short) (in.rawShort() ^ 0x8000));
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.CHARACTER, Character.class, (ValueWriter out, Character value) -> out.putRawShort(value), in ->
                         (char) in.rawShort());
-        CodecRegistry.add(TypeTag.INTEGER, Integer.class, ValueWriter::putInt, ValueReader::getInt);
-        CodecRegistry.add(TypeTag.LONG, Long.class, ValueWriter::putLong, ValueReader::getLong);
-        CodecRegistry.add(TypeTag.FLOAT, Float.class, ValueWriter::putFloat, ValueReader::getFloat);
-        CodecRegistry.add(TypeTag.DOUBLE, Double.class, ValueWriter::putDouble, ValueReader::getDouble);
-        CodecRegistry.add(TypeTag.STRING, String.class, ValueWriter::putText, ValueReader::text);
-        CodecRegistry.add(
+        registry.add(TypeTag.INTEGER, Integer.class, ValueWriter::putInt, ValueReader::getInt);
+        registry.add(TypeTag.LONG, Long.class, ValueWriter::putLong, ValueReader::getLong);
+        registry.add(TypeTag.FLOAT, Float.class, ValueWriter::putFloat, ValueReader::getFloat);
+        registry.add(TypeTag.DOUBLE, Double.class, ValueWriter::putDouble, ValueReader::getDouble);
+        registry.add(TypeTag.STRING, String.class, ValueWriter::putText, ValueReader::text);
+        registry.add(
                 TypeTag.BIG_INTEGER, BigInteger.class, ScalarCodecs::writeBigInteger, ScalarCodecs::readBigInteger);
-        CodecRegistry.writing(BigDecimal.class, (out, value) -> writeBigDecimal(out, (BigDecimal) value));
-        CodecRegistry.reading(TypeTag.BIG_DECIMAL, ScalarCodecs::readBigDecimal);
-        CodecRegistry.reading(TypeTag.LONG_DECIMAL, ScalarCodecs::readLongDecimal);
-        CodecRegistry.add(
+        registry.writing(BigDecimal.class, (out, value) -> writeBigDecimal(out, (BigDecimal) value));
+        registry.reading(TypeTag.BIG_DECIMAL, ScalarCodecs::readBigDecimal);
+        registry.reading(TypeTag.LONG_DECIMAL, ScalarCodecs::readLongDecimal);
+        registry.add(
                 TypeTag.UUID,
                 UUID.class,
                 (ValueWriter out, UUID value) -> {

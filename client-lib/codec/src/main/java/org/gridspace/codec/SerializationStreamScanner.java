@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Scans a Java serialization stream before it is deserialized and checks that each object is allowed at its position.
- * The position determines how the object is used during deserialization. A standard serialization filter cannot do this
- * because it sees only classes, not positions.
+ * The position determines how the object is used during deserialization. A standard serialization filter cannot make
+ * this check because it sees only classes, not positions.
  *
  * <p>Follows the grammar in section 6.4 of the Java Object Serialization Specification and instantiates nothing.
  * Confined to one thread; use one instance per stream.
@@ -116,8 +116,9 @@ final class SerializationStreamScanner {
         if (places.usedAgain.held > 0 && places.restricted.held > 0
                 || places.usedAgain.stubs > 0 && places.restricted.stubs > 0
                 || places.usedAgain.constants > 0 && places.restricted.constants > 0) {
-            throw new UnreadableValue("an untrusted object is referenced a second time, in a position"
-                    + " where its code would run during deserialization");
+            throw new UnreadableValue(
+                    "the serialized value is refused: it reuses an object of an untrusted class in a position"
+                            + " where its code would run during deserialization");
         }
     }
 

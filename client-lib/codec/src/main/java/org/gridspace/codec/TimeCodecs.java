@@ -17,14 +17,14 @@ import java.util.Date;
 final class TimeCodecs {
     private TimeCodecs() {}
 
-    static void register() {
-        CodecRegistry.add(
+    static void register(CodecRegistry registry) {
+        registry.add(
                 TypeTag.DATE,
                 Date.class,
                 (ValueWriter out, Date value) -> out.putLong(value.getTime()),
                 in -> new Date(in.getLong()));
-        CodecRegistry.add(TypeTag.INSTANT, Instant.class, TimeCodecs::writeInstant, TimeCodecs::readInstant);
-        CodecRegistry.add(
+        registry.add(TypeTag.INSTANT, Instant.class, TimeCodecs::writeInstant, TimeCodecs::readInstant);
+        registry.add(
                 TypeTag.DURATION,
                 Duration.class,
                 (ValueWriter out, Duration value) -> {
@@ -32,13 +32,13 @@ final class TimeCodecs {
                     out.putInt(value.getNano());
                 },
                 in -> Duration.ofSeconds(in.getLong(), in.getInt()));
-        CodecRegistry.add(TypeTag.LOCAL_DATE, LocalDate.class, TimeCodecs::writeDate, TimeCodecs::readDate);
-        CodecRegistry.add(
+        registry.add(TypeTag.LOCAL_DATE, LocalDate.class, TimeCodecs::writeDate, TimeCodecs::readDate);
+        registry.add(
                 TypeTag.LOCAL_TIME,
                 LocalTime.class,
                 (ValueWriter out, LocalTime value) -> out.putLong(value.toNanoOfDay()),
                 in -> LocalTime.ofNanoOfDay(in.getLong()));
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.LOCAL_DATE_TIME,
                 LocalDateTime.class,
                 (ValueWriter out, LocalDateTime value) -> {
@@ -46,13 +46,13 @@ final class TimeCodecs {
                     out.putLong(value.toLocalTime().toNanoOfDay());
                 },
                 in -> LocalDateTime.of(readDate(in), LocalTime.ofNanoOfDay(in.getLong())));
-        registerZoned();
-        CodecRegistry.add(
+        registerZoned(registry);
+        registry.add(
                 TypeTag.YEAR,
                 Year.class,
                 (ValueWriter out, Year value) -> out.putInt(value.getValue()),
                 in -> Year.of(in.getInt()));
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.YEAR_MONTH,
                 YearMonth.class,
                 (ValueWriter out, YearMonth value) -> {
@@ -63,8 +63,8 @@ final class TimeCodecs {
     }
 
     /** Encodes the instant and then the offset. For equal instants, the later local time has the greater offset. */
-    private static void registerZoned() {
-        CodecRegistry.add(
+    private static void registerZoned(CodecRegistry registry) {
+        registry.add(
                 TypeTag.OFFSET_DATE_TIME,
                 OffsetDateTime.class,
                 (ValueWriter out, OffsetDateTime value) -> {
@@ -72,7 +72,7 @@ final class TimeCodecs {
                     out.putInt(value.getOffset().getTotalSeconds());
                 },
                 in -> OffsetDateTime.ofInstant(readInstant(in), ZoneOffset.ofTotalSeconds(in.getInt())));
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.ZONED_DATE_TIME,
                 ZonedDateTime.class,
                 (ValueWriter out, ZonedDateTime value) -> {

@@ -3,9 +3,9 @@ package org.gridspace.codec;
 import java.util.Arrays;
 
 /**
- * Computes range bounds that make byte comparisons of encoded values agree with {@code compareTo}. The decimals 1.0 and
- * 1.00 compare as equal, but their encodings differ in the trailing scale bytes, so a range that starts or ends at one
- * of them must include every scale. Stateless.
+ * Computes the encoded lower and upper bounds of a range condition, so that comparing bytes gives the same result as
+ * {@code compareTo}. The decimals 1.0 and 1.00 compare as equal, but their encodings differ in the trailing scale
+ * bytes, so a range that starts or ends at one of them must include every scale. Stateless.
  */
 public final class ValueBounds {
     private static final int SCALE_BYTES = 4;

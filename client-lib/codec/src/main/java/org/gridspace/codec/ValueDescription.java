@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ValueDescription {
     /**
      * Returns this description as strings, numbers, booleans, lists and maps, in the format of
-     * {@link ValueText#describe(byte[])}.
+     * {@link FieldValueTextConverter#describe(byte[])}.
      */
     @Nullable
     Object plain();

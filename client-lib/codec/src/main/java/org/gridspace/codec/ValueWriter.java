@@ -62,6 +62,16 @@ final class ValueWriter extends Output {
         }
     }
 
+    /** Grows the buffer in one step for a large array. Kryo would double it repeatedly. */
+    @Override
+    public void writeBytes(byte[] bytes, int offset, int count) {
+        if (count > 2L * capacity && count <= maxCapacity - position) {
+            capacity = Math.min(maxCapacity, position + count + INITIAL_BYTES);
+            buffer = Arrays.copyOf(buffer, capacity);
+        }
+        super.writeBytes(bytes, offset, count);
+    }
+
     /** Discards everything that was written after {@code start}. */
     void rewind(int start) {
         position = start;

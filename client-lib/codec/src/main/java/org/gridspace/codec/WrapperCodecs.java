@@ -15,48 +15,48 @@ import org.jspecify.annotations.Nullable;
 final class WrapperCodecs {
     private WrapperCodecs() {}
 
-    static void register() {
-        CodecRegistry.add(
+    static void register(CodecRegistry registry) {
+        registry.add(
                 TypeTag.OPTIONAL,
                 Optional.class,
                 (ValueWriter out, Optional<?> value) -> writeHeld(out, value, value.orElse(null)),
                 in -> Optional.ofNullable(readHeld(in)));
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.OPTIONAL_INT,
                 OptionalInt.class,
                 (ValueWriter out, OptionalInt value) -> out.putValue(value.isPresent() ? value.getAsInt() : null),
                 in -> in.value() instanceof Integer held ? OptionalInt.of(held) : OptionalInt.empty());
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.OPTIONAL_LONG,
                 OptionalLong.class,
                 (ValueWriter out, OptionalLong value) -> out.putValue(value.isPresent() ? value.getAsLong() : null),
                 in -> in.value() instanceof Long held ? OptionalLong.of(held) : OptionalLong.empty());
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.OPTIONAL_DOUBLE,
                 OptionalDouble.class,
                 (ValueWriter out, OptionalDouble value) -> out.putValue(value.isPresent() ? value.getAsDouble() : null),
                 in -> in.value() instanceof Double held ? OptionalDouble.of(held) : OptionalDouble.empty());
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.ATOMIC_BOOLEAN,
                 AtomicBoolean.class,
                 (ValueWriter out, AtomicBoolean value) -> out.writeByte(value.get() ? 1 : 0),
                 in -> new AtomicBoolean(in.readByte() != 0));
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.ATOMIC_INTEGER,
                 AtomicInteger.class,
                 (ValueWriter out, AtomicInteger value) -> out.putInt(value.get()),
                 in -> new AtomicInteger(in.getInt()));
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.ATOMIC_LONG,
                 AtomicLong.class,
                 (ValueWriter out, AtomicLong value) -> out.putLong(value.get()),
                 in -> new AtomicLong(in.getLong()));
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.ATOMIC_REFERENCE,
                 AtomicReference.class,
                 (ValueWriter out, AtomicReference<?> value) -> writeHeld(out, value, value.get()),
                 in -> new AtomicReference<>(readHeld(in)));
-        CodecRegistry.add(
+        registry.add(
                 TypeTag.BIT_SET,
                 BitSet.class,
                 (ValueWriter out, BitSet value) -> {

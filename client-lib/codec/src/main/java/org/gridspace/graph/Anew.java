@@ -1,5 +1,6 @@
 package org.gridspace.graph;
 
+import java.io.IOException;
 import java.io.Serializable;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -8,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import sun.reflect.ReflectionFactory;
 
 /**
- * Stand-in for the value of a transient field that cannot be sent. The reader runs the no-arg constructor of the
- * declaring class and uses the value that it assigns to the field.
+ * Serialized in place of a transient field's value that cannot be sent to another process. The reader runs the no-arg
+ * constructor of the declaring class and uses the value that it assigns to the field.
  */
 final class Anew extends StandIn {
     private final Class<?> type;
@@ -43,6 +44,13 @@ final class Anew extends StandIn {
             return Modifier.isPrivate(found.getModifiers()) ? null : found;
         } catch (NoSuchMethodException | LinkageError e) {
             return null;
+        }
+    }
+
+    @Override
+    void checkUntrusted(AllowedClasses allowed) throws IOException {
+        if (!allowed.allowsHooks(type) || !allowed.allowsHooks(owner)) {
+            throw HooksRequired.refusal(allowed.allowsHooks(type) ? owner : type);
         }
     }
 

@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates stand-ins for library objects that depend on the identity hash code of a class, which differs between
- * processes: Kryo's hash tables and Guice's keys and type literals. Stateless.
+ * Creates serializable replacements ({@link StandIn}) for Kryo's hash tables and for Guice's keys and type literals.
+ * These objects depend on the identity hash code of a class, which differs between processes. Stateless.
  */
 final class ByIdentity {
     /**
@@ -78,6 +78,11 @@ final class ByIdentity {
         }
 
         @Override
+        void checkUntrusted(AllowedClasses allowed) throws IOException {
+            requireAccepted(allowed, type);
+        }
+
+        @Override
         Object original() throws IOException {
             Object table;
             try {
@@ -110,6 +115,11 @@ final class ByIdentity {
             this.factory = factory;
             this.type = call(method(literal.getClass(), "getType"), literal);
             this.annotation = own == null ? ofType : own;
+        }
+
+        @Override
+        void checkUntrusted(AllowedClasses allowed) throws IOException {
+            requireAccepted(allowed, factory);
         }
 
         @Override

@@ -1,12 +1,14 @@
 package org.gridspace.graph;
 
+import java.io.IOException;
+import java.io.InvalidObjectException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stand-in for a {@link ByteBuffer}. The buffer is rebuilt through its public API, because forged field values would
- * give access to arbitrary memory.
+ * Serialized in place of a {@link ByteBuffer}. The buffer is rebuilt through its public API, because forged field
+ * values would give access to arbitrary memory.
  */
 final class Bytes extends StandIn {
     private final byte[] bytes;
@@ -36,8 +38,22 @@ final class Bytes extends StandIn {
     }
 
     @Override
+    void checkUntrusted(AllowedClasses allowed) {
+        // the buffer is built through its public API
+    }
+
+    @Override
+    long allocatedBytes() {
+        return isDirect ? Math.min(capacity, bytes.length) : 0;
+    }
+
+    @Override
     @Nullable
-    Object original() {
+    Object original() throws IOException {
+        if (capacity > bytes.length) {
+            throw new InvalidObjectException(
+                    "a buffer of " + capacity + " bytes has only " + bytes.length + " bytes of content");
+        }
         ByteBuffer buffer = isDirect
                 ? ByteBuffer.allocateDirect(capacity).put(bytes, 0, capacity)
                 : ByteBuffer.wrap(bytes, offset, capacity);

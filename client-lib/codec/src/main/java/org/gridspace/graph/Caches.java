@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Creates stand-ins for Guava and Caffeine caches, whose own serialized form omits their entries. Stateless. */
+/**
+ * Creates serializable replacements ({@link StandIn}) for Guava and Caffeine caches, whose own serialized form omits
+ * their entries. Stateless.
+ */
 final class Caches {
     private static final String[] KNOWN = {"com.google.common.cache.Cache", "com.github.benmanes.caffeine.cache.Cache"};
 
@@ -54,6 +57,12 @@ final class Caches {
             this.cache = cache;
             this.content = content;
             this.face = face;
+        }
+
+        @Override
+        void checkUntrusted(AllowedClasses allowed) throws IOException {
+            requireAccepted(allowed, face);
+            requireAccepted(allowed, cache.getClass());
         }
 
         @Override

@@ -7,8 +7,6 @@ import java.io.StreamCorruptedException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.gridspace.graph.StreamClassDescriptor.StreamLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +19,16 @@ final class ClassDescriptorReader {
         boolean.class, byte.class, char.class, short.class, int.class, long.class, float.class, double.class, void.class
     };
 
+    private static final int MAX_LEVELS = 1_000;
+
     private final Input in;
     private final ClassLoader loader;
-    private final ReadHooks readHooks;
+
     private final List<StreamClassDescriptor> classes = new ArrayList<>();
 
-    ClassDescriptorReader(Input in, ClassLoader loader, ReadHooks readHooks) {
+    ClassDescriptorReader(Input in, ClassLoader loader) {
         this.in = in;
         this.loader = loader;
-        this.readHooks = readHooks;
     }
 
     ClassLoader loader() {
@@ -37,79 +36,57 @@ final class ClassDescriptorReader {
     }
 
     StreamClassDescriptor get(int number) throws StreamCorruptedException {
-        if (number >= classes.size()) {
-            throw new StreamCorruptedException("undefined class number " + number);
+        if (number < 0 || number >= classes.size()) {
+            throw new StreamCorruptedException(
+                    "the serialized data is malformed: it refers to the undefined class number " + number);
         }
         return classes.get(number);
     }
 
-    /** Reads the next class descriptor. */
-    void read() throws IOException, ClassNotFoundException {
-        int announced = in.readByte();
-        boolean isFieldsOnly = announced == StreamTag.FIELDS_ONLY;
-        SerializationKind kind = isFieldsOnly ? SerializationKind.FIELDS : SerializationKind.of(announced);
-        if (kind == SerializationKind.PROXY) {
-            classes.add(StreamClassDescriptor.proxy(proxy()));
-            return;
-        }
+    /**
+     * Reads the next class descriptor.
+     *
+     * @param announced its first byte, which the caller has read
+     */
+    StreamClassDescriptor read(int announced) throws IOException, ClassNotFoundException {
+        StreamClassDescriptor descriptor = announced == SerializationKind.PROXY.ordinal()
+                ? StreamClassDescriptor.proxy(proxy())
+                : named(announced);
+        classes.add(descriptor);
+        return descriptor;
+    }
+
+    private StreamClassDescriptor named(int announced) throws IOException {
+        SerializationKind kind = switch (announced) {
+            case StreamTag.FIELDS_ONLY -> SerializationKind.FIELDS;
+            case StreamTag.SKIPS_HOOKS -> SerializationKind.of(in.readByte());
+            default -> SerializationKind.of(announced);
+        };
         String name = StringEncoding.read(in);
         Class<?> type = find(name);
-        ClassLayout layout = type == null ? null : isFieldsOnly ? ClassLayout.fieldsOnly(type) : ClassLayout.of(type);
-        if (layout != null && layout.kind() != kind && !areCompatible(layout.kind(), kind)) {
+        ClassLayout layout = type == null ? null : layout(type, announced);
+        if (kind == SerializationKind.PROXY
+                || layout != null && layout.kind() != kind && !areCompatible(layout.kind(), kind)) {
             throw new InvalidClassException(
                     name, "the local class is serialized differently than the class in the stream");
         }
-        if (layout != null && !readHooks.isTrusted() && skipsChecks(layout, kind)) {
-            throw new InvalidClassException(name, "an untrusted worker may not set the fields of this class directly");
-        }
         int count = in.readVarInt(true);
+        if (count > MAX_LEVELS) {
+            throw new InvalidClassException(name, "the class in the stream has " + count + " superclasses");
+        }
         List<StreamLevel> stages = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             stages.add(stage(layout));
         }
-        if (layout != null
-                && !readHooks.isTrusted()
-                && layout.kind() == SerializationKind.CUSTOM
-                && !runsEachCheck(layout, stages)) {
-            throw new InvalidClassException(
-                    name,
-                    "an untrusted worker may not omit or reorder the" + " classes in the hierarchy of this class");
-        }
-        classes.add(new StreamClassDescriptor(kind, name, layout, stages));
+        return new StreamClassDescriptor(kind, name, layout, stages);
     }
 
-    /**
-     * Returns whether the stream's hierarchy runs every {@code readObject} method exactly once, each after the fields
-     * of its superclasses are set.
-     */
-    private static boolean runsEachCheck(ClassLayout layout, List<StreamLevel> stages) {
-        List<HierarchyLevel> announced =
-                stages.stream().map(StreamLevel::level).filter(Objects::nonNull).toList();
-        return announced.equals(Stream.of(layout.levels())
-                .filter(level -> level.isCustom() || announced.contains(level))
-                .toList());
-    }
-
-    /** Returns whether reading objects as the announced kind would bypass the code that validates their fields. */
-    private static boolean skipsChecks(ClassLayout layout, SerializationKind announced) {
-        Class<?> type = layout.type();
-        if (type == String.class || type == Class.class) {
-            return true; // these classes have their own tags, and the JVM trusts their fields
-        }
-        if (layout.usesCustomSerialization()) {
-            return layout.kind() == SerializationKind.CUSTOM && announced != SerializationKind.CUSTOM;
-        }
-        // A writer sends the raw fields only if the result of writeReplace does not fit the field that held the object.
-        ClassLayout defaultLayout = ClassLayout.of(type);
-        if (type.getClassLoader() == null || defaultLayout.replacing() == null) {
-            return true;
-        }
-        for (HierarchyLevel level : defaultLayout.levels()) {
-            if (level.isCustom() && level.owner().getClassLoader() == null) {
-                return true;
-            }
-        }
-        return false;
+    private static ClassLayout layout(Class<?> type, int announced) {
+        return switch (announced) {
+            case StreamTag.FIELDS_ONLY -> ClassLayout.fieldsOnly(type);
+            case StreamTag.SKIPS_HOOKS -> ClassLayout.skippingHooks(type);
+            default -> ClassLayout.of(type);
+        };
     }
 
     /**
@@ -126,7 +103,7 @@ final class ClassDescriptorReader {
                 || kind == SerializationKind.CUSTOM;
     }
 
-    private StreamLevel stage(@Nullable ClassLayout layout) throws InvalidClassException {
+    private StreamLevel stage(@Nullable ClassLayout layout) {
         String owner = StringEncoding.read(in);
         HierarchyLevel level = layout == null
                 ? null
@@ -141,10 +118,10 @@ final class ClassDescriptorReader {
         return new StreamLevel(level, slots.toArray(new SerializedField[0]));
     }
 
-    private @Nullable HierarchyLevel level(ClassLayout layout, String owner) throws InvalidClassException {
+    private static @Nullable HierarchyLevel level(ClassLayout layout, String owner) {
         for (HierarchyLevel level : layout.levels()) {
             if (level.owner().getName().equals(owner)) {
-                check(level.owner(), -1);
+
                 return level;
             }
         }
@@ -160,7 +137,7 @@ final class ClassDescriptorReader {
         return SerializedField.unknown(name, kind);
     }
 
-    private @Nullable Class<?> find(String name) throws InvalidClassException {
+    private @Nullable Class<?> find(String name) {
         try {
             return load(name);
         } catch (ClassNotFoundException e) {
@@ -169,8 +146,8 @@ final class ClassDescriptorReader {
         }
     }
 
-    /** Loads a class by name, without initializing it, and checks that it is allowed. */
-    Class<?> load(String name) throws ClassNotFoundException, InvalidClassException {
+    /** Loads a class by name, without initializing it. */
+    Class<?> load(String name) throws ClassNotFoundException {
         Class<?> found = name.indexOf('.') < 0 ? primitive(name) : null;
         if (found == null) {
             found = StandIn.named(name);
@@ -178,7 +155,7 @@ final class ClassDescriptorReader {
         if (found == null) {
             found = Class.forName(name, false, loader);
         }
-        check(found, -1);
+
         return found;
     }
 
@@ -192,20 +169,13 @@ final class ClassDescriptorReader {
     }
 
     @SuppressWarnings("deprecation") // the proxy class is needed, not an instance
-    private Class<?> proxy() throws ClassNotFoundException, IOException {
+    private Class<?> proxy() throws ClassNotFoundException {
         List<Class<?>> interfaces = new ArrayList<>();
         int count = in.readVarInt(true);
         for (int i = 0; i < count; i++) {
             interfaces.add(load(StringEncoding.read(in)));
         }
-        check(Proxy.class, -1);
-        return Proxy.getProxyClass(loader, interfaces.toArray(new Class<?>[0]));
-    }
 
-    /** Checks that instances of a class, or an array of the given length, may be created. */
-    void check(Class<?> type, int length) throws InvalidClassException {
-        if (!readHooks.allows(type, length)) {
-            throw new InvalidClassException(type.getName(), "refused");
-        }
+        return Proxy.getProxyClass(loader, interfaces.toArray(new Class<?>[0]));
     }
 }

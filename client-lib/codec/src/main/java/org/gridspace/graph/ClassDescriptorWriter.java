@@ -27,6 +27,9 @@ final class ClassDescriptorWriter {
     private int describe(ClassLayout layout) {
         Class<?> type = layout.type();
         out.writeVarInt(StreamTag.CLASS, true);
+        if (layout.skipsHooks()) {
+            out.writeByte(StreamTag.SKIPS_HOOKS);
+        }
         out.writeByte(layout.usesCustomSerialization() ? layout.kind().ordinal() : StreamTag.FIELDS_ONLY);
         if (layout.kind() == SerializationKind.PROXY) {
             Class<?>[] interfaces = type.getInterfaces();

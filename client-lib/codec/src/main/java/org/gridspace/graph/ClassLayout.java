@@ -14,24 +14,32 @@ import org.jspecify.annotations.Nullable;
 import sun.reflect.ReflectionFactory;
 
 /**
- * Describes how the instances of a class are serialized: the kind, the fields, the constructor and the serialization
- * methods. Immutable.
+ * Describes how the instances of a class are serialized: the {@link SerializationKind}, the fields, the constructor and
+ * the serialization methods. Immutable.
  */
 final class ClassLayout {
     private static final ClassValue<ClassLayout> LAYOUTS = new ClassValue<>() {
         @Override
         protected ClassLayout computeValue(Class<?> type) {
-            return new ClassLayout(type, true);
+            return new ClassLayout(type, true, false);
         }
     };
     private static final ClassValue<ClassLayout> FIELDS_ONLY_LAYOUTS = new ClassValue<>() {
         @Override
         protected ClassLayout computeValue(Class<?> type) {
-            return new ClassLayout(type, false);
+            return new ClassLayout(type, false, false);
+        }
+    };
+
+    private static final ClassValue<ClassLayout> HOOK_SKIPPING_LAYOUTS = new ClassValue<>() {
+        @Override
+        protected ClassLayout computeValue(Class<?> type) {
+            return new ClassLayout(type, true, true);
         }
     };
 
     private final Class<?> type;
+    private final boolean skipsHooks;
     private final boolean usesCustomSerialization;
     private final SerializationKind kind;
     private final HierarchyLevel[] levels;
@@ -41,18 +49,19 @@ final class ClassLayout {
     private final @Nullable MethodHandle replacing;
     private final @Nullable MethodHandle resolving;
 
-    private ClassLayout(Class<?> type, boolean usesCustomSerialization) {
+    private ClassLayout(Class<?> type, boolean usesCustomSerialization, boolean skipsHooks) {
         this.type = type;
+        this.skipsHooks = skipsHooks;
         this.usesCustomSerialization = usesCustomSerialization;
         boolean isPlain = !type.isArray() && !type.isInterface() && !Enum.class.isAssignableFrom(type);
-        this.replacing = isPlain && usesCustomSerialization ? HierarchyLevel.replacing(type) : null;
-        this.resolving = isPlain && usesCustomSerialization ? HierarchyLevel.resolving(type) : null;
+        this.replacing = isPlain && usesCustomSerialization && !skipsHooks ? HierarchyLevel.replacing(type) : null;
+        this.resolving = isPlain && usesCustomSerialization && !skipsHooks ? HierarchyLevel.resolving(type) : null;
         HierarchyLevel[] declared = isPlain && !isExternal(type) ? levels(type, false) : new HierarchyLevel[0];
         this.levels = copiesTransientFields(declared) ? levels(type, true) : declared;
         this.kind = kind(type);
         this.numbers = slots(true);
         this.references = slots(false);
-        this.constructor = constructor(type, kind);
+        this.constructor = skipsHooks && kind != SerializationKind.CUSTOM ? null : constructor(type, kind);
     }
 
     /** Returns the layout of a class. */
@@ -65,8 +74,18 @@ final class ClassLayout {
         return FIELDS_ONLY_LAYOUTS.get(type);
     }
 
+    /** Returns a layout that copies all fields of the classes outside the JDK, and ignores their serialization methods. */
+    static ClassLayout skippingHooks(Class<?> type) {
+        return HOOK_SKIPPING_LAYOUTS.get(type);
+    }
+
+    static boolean isJdk(Class<?> type) {
+        ClassLoader loader = type.getClassLoader();
+        return loader == null || loader == ClassLoader.getPlatformClassLoader();
+    }
+
     private boolean isExternal(Class<?> of) {
-        return usesCustomSerialization && Externalizable.class.isAssignableFrom(of);
+        return usesCustomSerialization && !skipsHooks && Externalizable.class.isAssignableFrom(of);
     }
 
     /**
@@ -91,7 +110,9 @@ final class ClassLayout {
         for (Class<?> each = type; each != null && each != Object.class; each = each.getSuperclass()) {
             if (each != Record.class) {
                 levels.add(new HierarchyLevel(
-                        each, usesCustomSerialization, includesTransient && each.getClassLoader() != null));
+                        each,
+                        usesCustomSerialization && (!skipsHooks || isJdk(each)),
+                        includesTransient && each.getClassLoader() != null));
             }
         }
         Collections.reverse(levels);
@@ -186,6 +207,10 @@ final class ClassLayout {
 
     boolean usesCustomSerialization() {
         return usesCustomSerialization;
+    }
+
+    boolean skipsHooks() {
+        return skipsHooks;
     }
 
     SerializationKind kind() {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * {@link CustomObjectOutput}. Confined to one thread.
  */
 final class CustomObjectInput extends ObjectInputStream {
-    private final ReadHooks readHooks;
+    private final @Nullable ReadBudget budget;
     private final Input data = new Input();
     private final List<ObjectInputValidation> validations = new ArrayList<>();
     private List<@Nullable Object> references = List.of();
@@ -29,10 +29,10 @@ final class CustomObjectInput extends ObjectInputStream {
     private SerializedField[] slots = {};
     private @Nullable Object read;
 
-    /** @param readHooks the hooks that can abort reading if it takes too long */
-    CustomObjectInput(ReadHooks readHooks) throws IOException {
+    /** @param budget aborts reading if it takes too long; null for a trusted graph */
+    CustomObjectInput(@Nullable ReadBudget budget) throws IOException {
         super();
-        this.readHooks = readHooks;
+        this.budget = budget;
     }
 
     /** Starts reading an object that refers to the given objects. */
@@ -80,7 +80,9 @@ final class CustomObjectInput extends ObjectInputStream {
         if (next >= end) {
             throw new EOFException(owner.getName() + " reads more objects than it wrote");
         }
-        readHooks.checkDeadline();
+        if (budget != null) {
+            budget.checkClock();
+        }
         return references.get(next++);
     }
 

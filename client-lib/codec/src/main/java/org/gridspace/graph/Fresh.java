@@ -6,14 +6,19 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Objects;
 
 /**
- * Stand-in for an object that the reader creates with the public no-arg constructor of its class. Used for third-party
- * security providers, whose services refer to the provider's code.
+ * Serialized in place of an object that the reader recreates by calling the public no-arg constructor of its class.
+ * Used for third-party security providers, whose services refer to the provider's code.
  */
 final class Fresh extends StandIn {
     private final Class<?> type;
 
     Fresh(Class<?> type) {
         this.type = type;
+    }
+
+    @Override
+    void checkUntrusted(AllowedClasses allowed) throws IOException {
+        requireAccepted(allowed, type);
     }
 
     @Override

@@ -1,58 +1,62 @@
 package org.gridspace.graph;
 
 import com.esotericsoftware.kryo.io.Input;
-import java.io.Externalizable;
 import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputFilter;
-import java.io.Serializable;
 import java.io.StreamCorruptedException;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
-import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.gridspace.graph.StreamClassDescriptor.StreamLevel;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an object graph that {@link GraphWriter} wrote, one object at a time. Confined to one thread. */
+/** Reads an object graph that a trusted {@link GraphWriter} wrote, one object at a time. Confined to one thread. */
 final class GraphReader {
     private final Input in;
+    private final long length;
     private final ReadHooks readHooks;
     private final ClassDescriptorReader classes;
     private final List<@Nullable Object> objects = new ArrayList<>();
     /** Objects that have been allocated but whose content has not been read yet. */
     private final List<UnfilledObject> unfilled = new ArrayList<>();
 
-    /**
-     * The numbers of the objects that this stream has allocated, as opposed to constants and results of
-     * {@code readResolve}.
-     */
-    private final BitSet created = new BitSet();
-
+    private final TableLimit tables = new TableLimit();
     private @Nullable CustomObjectInput custom;
+
+    /** Rejects the table of a JDK collection if it is far larger than the whole stream. */
+    private final class TableLimit implements ObjectInputFilter {
+        private static final long BASE_ELEMENTS = 1 << 20;
+        private static final long ELEMENTS_PER_BYTE = 64;
+
+        private boolean isExempt;
+
+        @Override
+        public Status checkInput(FilterInfo info) {
+            return isExempt || (info.arrayLength() - BASE_ELEMENTS) / ELEMENTS_PER_BYTE <= length
+                    ? Status.ALLOWED
+                    : Status.REJECTED;
+        }
+    }
 
     private record UnfilledObject(int number, StreamClassDescriptor type, ClassLayout layout, Object object) {}
 
     /** Placeholder for an object whose class was not found. */
     private record Missing(String type) {}
 
-    GraphReader(Input in, ClassLoader loader, ReadHooks readHooks) {
+    /** @param length the number of bytes in the stream, or more if it is not known */
+    GraphReader(Input in, long length, ClassLoader loader, ReadHooks readHooks) {
+        this.length = length;
         this.in = in;
         this.readHooks = readHooks;
-        this.classes = new ClassDescriptorReader(in, loader, readHooks);
+        this.classes = new ClassDescriptorReader(in, loader);
     }
 
     @Nullable
     Object read() throws IOException, ClassNotFoundException {
-        if (in.readByte() != StreamTag.VERSION) {
-            throw new StreamCorruptedException(
-                    "the data is not an object graph, or was written in a later format version");
-        }
+        StreamTag.checkVersion(in.readByte());
         for (int tag = in.readVarInt(true); tag != StreamTag.END; tag = in.readVarInt(true)) {
             if (tag >= StreamTag.FIRST_CLASS) {
                 StreamClassDescriptor type = classes.get(tag - StreamTag.FIRST_CLASS);
@@ -62,8 +66,9 @@ final class GraphReader {
             }
         }
         if (!unfilled.isEmpty()) {
-            throw new StreamCorruptedException("the stream has no content for an object of class "
-                    + unfilled.get(0).type().name);
+            throw new StreamCorruptedException(
+                    "the serialized data is malformed: it has no content for an object of class "
+                            + unfilled.get(0).type().name);
         }
         Object root = reference();
         if (custom != null) {
@@ -74,14 +79,22 @@ final class GraphReader {
 
     private void readSpecial(int tag) throws IOException, ClassNotFoundException {
         switch (tag) {
-            case StreamTag.CLASS -> classes.read();
+            case StreamTag.CLASS -> readClass();
             case StreamTag.TEXT -> objects.add(StringEncoding.read(in));
             case StreamTag.BOX -> objects.add(BoxedPrimitives.read(in));
             case StreamTag.LITERAL -> objects.add(classes.load(StringEncoding.read(in)));
             case StreamTag.REFERENCE -> patchReference();
             case StreamTag.EMPTY -> begin();
             case StreamTag.CONTENT -> fill();
-            default -> throw new StreamCorruptedException("unknown stream tag " + tag);
+            default ->
+                throw new StreamCorruptedException("the serialized data is malformed: unknown stream tag " + tag);
+        }
+    }
+
+    private void readClass() throws IOException, ClassNotFoundException {
+        ClassLayout layout = classes.read(in.readByte()).layout;
+        if (layout != null && layout.skipsHooks()) {
+            readHooks.onUntrustedClass(layout.type());
         }
     }
 
@@ -99,56 +112,28 @@ final class GraphReader {
     }
 
     private int number(int distance) throws StreamCorruptedException {
-        if (distance <= 0 || distance > objects.size()) {
-            throw new StreamCorruptedException(
-                    "invalid back reference: distance " + distance + " after " + objects.size() + " objects");
-        }
-        return objects.size() - distance;
+        return StreamTag.objectNumber(distance, objects.size());
     }
 
     private @Nullable Object readComplete(StreamClassDescriptor descriptor, ClassLayout layout)
             throws IOException, ClassNotFoundException {
         Class<?> type = layout.type();
         return switch (descriptor.kind) {
-            case ENUM -> constant(type);
-            case NUMBERS -> numbers(type);
-            case ARRAY -> {
-                Object array = array(type);
-                yield noteCreated(array, readHooks.resolve(array));
-            }
+            case ENUM -> descriptor.enumConstant(StringEncoding.read(in));
+            case NUMBERS -> PrimitiveArrayEncoding.read(in, type.getComponentType(), length);
+            case ARRAY -> readHooks.resolve(array(type));
             case RECORD -> complete(layout, RecordFactory.make(type, values(descriptor)));
             default -> {
                 Object object = layout.empty();
                 fill(descriptor, object);
-                yield noteCreated(object, complete(layout, object));
+                yield complete(layout, object);
             }
         };
     }
 
-    /** Records whether the next object is still the instance that was allocated for it, and returns that object. */
-    private @Nullable Object noteCreated(Object allocated, @Nullable Object next) {
-        if (next == allocated && !readHooks.isTrusted()) {
-            created.set(objects.size());
-        }
-        return next;
-    }
-
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    private Object constant(Class<?> type) {
-        return Enum.valueOf((Class) type, StringEncoding.read(in));
-    }
-
-    private Object numbers(Class<?> type) throws IOException {
-        int length = in.readVarInt(true);
-        classes.check(type, length);
-        return PrimitiveArrayEncoding.read(in, type.getComponentType(), length);
-    }
-
     private Object array(Class<?> type) throws IOException, ClassNotFoundException {
-        int length = in.readVarInt(true);
-        classes.check(type, length);
-        Object[] array = (Object[]) Array.newInstance(type.getComponentType(), length);
-        for (int i = 0; i < length; i++) {
+        Object[] array = PrimitiveArrayEncoding.allocateReferences(in, type.getComponentType(), length);
+        for (int i = 0; i < array.length; i++) {
             array[i] = reference();
         }
         return array;
@@ -189,92 +174,23 @@ final class GraphReader {
 
     private void fillCustom(StreamClassDescriptor descriptor, Object object)
             throws IOException, ClassNotFoundException {
-        int stages = descriptor.kind == SerializationKind.EXTERNAL ? 1 : descriptor.stages.size();
-        byte[][] data = new byte[stages][];
-        int[] counts = new int[stages];
-        for (int i = 0; i < stages; i++) {
-            data[i] = StringEncoding.bytes(in, in.readVarInt(true));
-            counts[i] = in.readVarInt(true);
+        var content = new WriteObjectData(in, descriptor);
+        for (int i = 0; i < content.referenceCount(); i++) {
+            content.references().add(reference());
         }
-        List<@Nullable Object> held = new ArrayList<>();
-        for (int count : counts) {
-            for (int i = 0; i < count; i++) {
-                held.add(reference());
-            }
-        }
-        CustomObjectInput input = custom();
-        input.begin(object, held);
-        if (descriptor.kind == SerializationKind.EXTERNAL) {
-            input.begin(object.getClass(), new SerializedField[0], data[0], 0, counts[0]);
-            ((Externalizable) object).readExternal(input);
-        } else {
-            readStages(descriptor, object, data, counts, true);
-            readStages(descriptor, object, data, counts, false);
-        }
-        input.end();
-    }
-
-    /**
-     * Reads either the serializable or the non-serializable levels of the hierarchy. The non-serializable levels are
-     * read last, because their constructors and the {@code readObject} methods of their subclasses may have changed
-     * their fields.
-     */
-    private void readStages(
-            StreamClassDescriptor descriptor, Object object, byte[][] data, int[] counts, boolean areSerializable)
-            throws IOException, ClassNotFoundException {
-        int first = 0;
-        for (int i = 0; i < data.length; i++) {
-            StreamLevel stage = descriptor.stages.get(i);
-            HierarchyLevel level = stage.level();
-            if (level != null
-                    && Serializable.class.isAssignableFrom(level.owner()) == areSerializable
-                    && (areSerializable || maySetFieldsOf(level))) {
-                custom().begin(level.owner(), stage.slots(), data[i], first, counts[i]);
-                level.read(object, custom());
-            }
-            first += counts[i];
-        }
-    }
-
-    /**
-     * Returns whether the stream may set the fields of a non-serializable superclass. An untrusted stream must not
-     * overwrite what {@code readObject} has stored in a JDK superclass, such as the length of a {@code StringBuilder}.
-     * The modification count of a list is exempt: it is harmless, and sublists fail without it.
-     */
-    private boolean maySetFieldsOf(HierarchyLevel level) {
-        return readHooks.isTrusted() || level.owner().getClassLoader() != null || level.owner() == AbstractList.class;
-    }
-
-    private CustomObjectInput custom() throws IOException {
         CustomObjectInput input = custom;
         if (input == null) {
-            input = new CustomObjectInput(readHooks);
-            if (readHooks != ReadHooks.TRUSTING) {
-                input.setObjectInputFilter(new ArrayLengthFilter(readHooks));
-            }
+            input = new CustomObjectInput(null);
+            input.setObjectInputFilter(tables);
             custom = input;
         }
-        return input;
-    }
-
-    /**
-     * Passes to the read hooks the checks that JDK collections perform before they allocate a table of the size given
-     * in the stream.
-     */
-    private record ArrayLengthFilter(ReadHooks readHooks) implements ObjectInputFilter {
-        @Override
-        public Status checkInput(FilterInfo info) {
-            Class<?> type = info.serialClass();
-            boolean isAllowed = type == null || readHooks.allows(type, (int) info.arrayLength());
-            return isAllowed ? Status.ALLOWED : Status.REJECTED;
-        }
+        // A list of copies announces its size like a table, but allocates none.
+        tables.isExempt = descriptor.name.equals("java.util.Collections$CopiesList");
+        content.restore(object, input, true);
     }
 
     /** Resolves an object whose content has been read, and returns the object to use in its place. */
     private @Nullable Object complete(ClassLayout layout, Object object) throws IOException {
-        if (object instanceof Constants.Constant constant && !readHooks.isTrusted()) {
-            return constant.immutableOriginal();
-        }
         if (object instanceof StandIn standIn) {
             return standIn.original(classes.loader());
         }
@@ -309,7 +225,8 @@ final class GraphReader {
                 return;
             }
         }
-        throw new StreamCorruptedException("the stream has content for an object that is already complete");
+        throw new StreamCorruptedException(
+                "the serialized data is malformed: it has content for an object that is already complete");
     }
 
     /** Sets a reference whose target did not exist yet when the referring object was created. */
@@ -325,16 +242,14 @@ final class GraphReader {
         if (value instanceof Missing missing) {
             throw new ClassNotFoundException(missing.type());
         }
-        if (!readHooks.isTrusted() && !created.get(number)) {
-            throw new StreamCorruptedException("an untrusted worker may change only objects that it has sent");
-        }
         if (holder instanceof Object[] array) {
             array[place] = value;
         } else if (holder == null
                 || descriptor.layout == null
                 || holder.getClass() != descriptor.layout.type()
                 || !descriptor.kind.canBePatched()) {
-            throw new StreamCorruptedException("the stream modifies an object that cannot be modified");
+            throw new StreamCorruptedException(
+                    "the serialized data is malformed: it modifies an object that cannot be modified");
         } else {
             descriptor.references[place].set(holder, value);
         }
@@ -344,7 +259,7 @@ final class GraphReader {
         switch (type.kind) {
             case ENUM -> StringEncoding.read(in);
             case ARRAY -> skipReferences(in.readVarInt(true));
-            case CUSTOM, EXTERNAL -> skipCustom(type.kind == SerializationKind.EXTERNAL ? 1 : type.stages.size());
+            case CUSTOM, EXTERNAL -> skipReferences(new WriteObjectData(in, type).referenceCount());
             default -> {
                 for (SerializedField slot : type.numbers) {
                     SerializedField.read(in, slot.type());
@@ -355,18 +270,15 @@ final class GraphReader {
         return new Missing(type.name);
     }
 
-    private void skipCustom(int stages) throws StreamCorruptedException {
-        int references = 0;
-        for (int i = 0; i < stages; i++) {
-            StringEncoding.bytes(in, in.readVarInt(true));
-            references += in.readVarInt(true);
-        }
-        skipReferences(references);
-    }
-
     private void skipReferences(int count) throws StreamCorruptedException {
         for (int i = 0; i < count; i++) {
             anyReference();
         }
+    }
+
+    /** Reads the graph, and returns its objects by number, followed by the root. */
+    List<@Nullable Object> readAll() throws IOException, ClassNotFoundException {
+        objects.add(read());
+        return objects;
     }
 }

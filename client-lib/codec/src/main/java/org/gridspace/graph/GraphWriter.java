@@ -36,6 +36,10 @@ final class GraphWriter {
     private final WriteHooks writeHooks;
     private final StandInSelector standInSelector;
     private final ClassDescriptorWriter classes;
+
+    /** Null if the reader may run all deserialization methods. */
+    private final @Nullable HookSkipper skipper;
+
     private final IdentityKeyTable keys = new IdentityKeyTable();
     private final Deque<PendingObject> path = new ArrayDeque<>();
     private final List<PendingObject> deferred = new ArrayList<>();
@@ -55,10 +59,11 @@ final class GraphWriter {
     private int lastKey;
     private int written;
 
-    GraphWriter(Output out, WriteHooks writeHooks) {
+    GraphWriter(Output out, WriteHooks writeHooks, @Nullable HookSkipper skipper) {
         this.out = out;
         this.writeHooks = writeHooks;
-        this.standInSelector = new StandInSelector(writeHooks);
+        this.skipper = skipper;
+        this.standInSelector = new StandInSelector(writeHooks, skipper);
         this.classes = new ClassDescriptorWriter(out, writeHooks);
     }
 
@@ -73,12 +78,25 @@ final class GraphWriter {
             } else {
                 path.removeLast();
                 leave(part);
+                reportIfLarge(part.original, part.start, part.isPlain());
             }
         }
         writeDeferred();
         out.writeVarInt(StreamTag.END, true);
         writeReference(key);
         out.flush();
+    }
+
+    private void reportIfLarge(Object original, long start, boolean isPlain) {
+        long bytes = out.total() - start;
+        if (bytes >= WriteHooks.LARGE_BYTES && path.size() <= WriteHooks.MAX_LARGE_DEPTH) {
+            writeHooks.onLarge(original, path.size(), bytes, isPlain);
+        }
+    }
+
+    /** Returns the numbers of the objects that have been written. */
+    ObjectNumbers numbers() {
+        return new ObjectNumbers(keys, states);
     }
 
     private int enterOrDrop(@Nullable Object object) throws IOException {
@@ -98,20 +116,30 @@ final class GraphWriter {
      * @throws CannotTravel if no object on the path can omit it
      */
     private int drop(UnsendableObjectException refusal) throws IOException {
-        String trail = ObjectPath.describe(path, refusal);
-        while (!path.isEmpty() && !path.getLast().mayDrop(writeHooks)) {
+        String trail = ObjectPathFormatter.describe(path, refusal);
+        while (!path.isEmpty() && !path.getLast().mayDrop(writeHooks) && path.getLast().skippedHooks == null) {
             states[path.removeLast().key] = DROPPED;
         }
         if (path.isEmpty()) {
             throw new CannotTravel(trail);
         }
         PendingObject part = path.getLast();
-        Anew instead = part.layout.kind() == SerializationKind.FIELDS
-                ? Anew.of(part.object.getClass(), part.layout.references()[part.next - 1])
-                : null;
+        StandIn instead = insteadOfDropped(part);
         int key = instead == null ? 0 : enter(instead);
         part.keys[part.next - 1] = key;
         return key;
+    }
+
+    private @Nullable StandIn insteadOfDropped(PendingObject part) {
+        Class<?> type = part.layout.type();
+        if (part.skippedHooks != null) {
+            return new HooksRequired(part.skippedHooks);
+        } else if (skipper != null && part.layout.isInitializedByConstructor() && skipper.isLibrary(type)) {
+            return new HooksRequired(type);
+        }
+        return part.layout.kind() == SerializationKind.FIELDS
+                ? Anew.of(type, part.layout.references()[part.next - 1])
+                : null;
     }
 
     /** Returns the key of an object. A new object is written immediately or pushed onto the path. */
@@ -142,18 +170,46 @@ final class GraphWriter {
                 return key;
             }
         }
+        long start = out.total();
         boolean isWritten = classes.writeSimple(object);
         key = next(isWritten ? written++ : IN_PROGRESS);
         keys.put(original, key);
         if (object != original) {
             keys.put(object, key);
         }
-        if (!isWritten) {
-            ClassLayout layout =
-                    isFieldsOnly ? ClassLayout.fieldsOnly(object.getClass()) : ClassLayout.of(object.getClass());
-            path.addLast(begin(key, object, layout));
+        if (isWritten) {
+            reportIfLarge(original, start, true);
+        } else {
+            push(key, object);
+            path.getLast().original = original;
+            path.getLast().start = start;
         }
         return key;
+    }
+
+    private void push(int key, Object object) throws IOException {
+        Class<?> type = object.getClass();
+        Class<?> owner = skipper == null ? null : skipper.forbiddenOwner(type);
+        ClassLayout layout = owner != null
+                ? ClassLayout.skippingHooks(type)
+                : isFieldsOnly ? ClassLayout.fieldsOnly(type) : ClassLayout.of(type);
+        PendingObject part = begin(key, object, layout);
+        if (skipper != null) {
+            classes.numberOf(layout); // the reader allows the objects in its fields once it knows the class
+            part.skippedHooks = owner == null ? skippedAbove(type) : owner;
+        }
+        path.addLast(part);
+    }
+
+    /** Returns the class whose skipped methods may have restored a part of the current object: not one of another jar. */
+    private @Nullable Class<?> skippedAbove(Class<?> type) {
+        Class<?> above = path.isEmpty() ? null : path.getLast().skippedHooks;
+        boolean isOfSameLibrary = above != null
+                && (type.isArray()
+                        || ClassLayout.isJdk(type)
+                        || StandIn.class.isAssignableFrom(type)
+                        || type.getProtectionDomain() == above.getProtectionDomain());
+        return isOfSameLibrary ? above : null;
     }
 
     /**
@@ -196,17 +252,33 @@ final class GraphWriter {
                 || path.getLast().mayHold(replacement);
     }
 
+    /** Stores the message that the JVM computes on demand for a {@code NullPointerException}, so that it is written. */
+    private static void keepMessage(Throwable thrown) {
+        UnsafeFieldAccessor message = UnsafeFieldAccessor.of(Throwable.class, "detailMessage");
+        if (message != null) {
+            message.set(thrown, thrown.getMessage());
+        }
+    }
+
     private @Nullable Object replaced(Object original) throws IOException {
         isFieldsOnly = false;
         if (original instanceof StackTraceElement frame) {
             StackTraceElement same = frames.putIfAbsent(frame, frame);
             return same == null ? frame : same;
         }
-        Object object = writeHooks.replace(original);
+        if (original.getClass() == NullPointerException.class) {
+            keepMessage((Throwable) original);
+        }
+        Object first = writeHooks.replace(original);
+        Object object = first;
         while (object != null) {
             Object standIn = standInSelector.of(object, path);
             if (standIn != object) {
                 return standIn;
+            }
+            Object unhooked = skipper == null ? null : withoutHooks(skipper, object, object != first);
+            if (unhooked != null) {
+                return unhooked;
             }
             MethodHandle replacing = ClassLayout.of(object.getClass()).replacing();
             Object next = replacing == null ? object : HierarchyLevel.replaced(replacing, object);
@@ -220,6 +292,24 @@ final class GraphWriter {
             object = next;
         }
         return null;
+    }
+
+    /**
+     * Returns what to write for an object that depends on deserialization methods which the reader does not run, or null if the object is written as usual.
+     *
+     * @param isReplacement whether the object is the result of {@code writeReplace}, which only its hooks can resolve
+     */
+    private @Nullable Object withoutHooks(HookSkipper hooks, Object object, boolean isReplacement) {
+        Class<?> owner = hooks.forbiddenOwner(object.getClass());
+        if (owner != null) {
+            return isReplacement ? new HooksRequired(owner) : hooks.replace(object, owner);
+        }
+        Class<?> above = path.isEmpty() ? null : path.getLast().skippedHooks;
+        boolean needsHooks = above != null
+                && !object.getClass().isArray()
+                && hooks.isLibrary(object.getClass())
+                && UnstableHashCodeDetector.areLocal(object);
+        return above != null && needsHooks ? new HooksRequired(above) : null;
     }
 
     /** Writes or defers an object after all of its references have been visited. */

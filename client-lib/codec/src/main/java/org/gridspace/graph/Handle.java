@@ -7,7 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import org.jspecify.annotations.Nullable;
 
-/** Stand-in for a direct method handle, which identifies its method, constructor or field by name. */
+/** Serialized in place of a direct method handle. Identifies the handle's method, constructor or field by name. */
 final class Handle extends StandIn {
     private final int kind;
     private final Class<?> owner;
@@ -30,6 +30,11 @@ final class Handle extends StandIn {
         } catch (IllegalArgumentException e) {
             return null;
         }
+    }
+
+    @Override
+    void checkUntrusted(AllowedClasses allowed) throws IOException {
+        requireAccepted(allowed, MethodHandle.class);
     }
 
     @Override

@@ -1,9 +1,11 @@
 package org.gridspace.graph;
 
 import java.io.IOException;
+import java.io.Serializable;
 import java.lang.invoke.CallSite;
 import java.lang.invoke.LambdaMetafactory;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
@@ -11,12 +13,13 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stand-in for a lambda: its implementation method and its captured values. The reader recreates the lambda without
- * help from the capturing class.
+ * Serialized in place of a lambda. Holds the lambda's implementation method and its captured values. The reader
+ * recreates the lambda without help from the capturing class.
  */
 final class LambdaForm extends StandIn {
     /** Lambda factories for each capturing class, keyed by everything except the captured values. */
@@ -33,7 +36,7 @@ final class LambdaForm extends StandIn {
     private final int kind;
     private final String name;
     private final String descriptor;
-    private final String instantiated;
+    private String instantiated;
     private final @Nullable Object[] captured;
 
     LambdaForm(SerializedLambda lambda, Class<?> type) {
@@ -57,7 +60,7 @@ final class LambdaForm extends StandIn {
 
     /** Returns whether the captured value at the given index is the receiver of the implementation method. */
     boolean isReceiver(int place) {
-        return place == 0 && ObjectPath.isBound(kind);
+        return place == 0 && ObjectPathFormatter.isBound(kind);
     }
 
     /** Returns whether this is a method reference rather than a lambda with a body. */
@@ -66,7 +69,19 @@ final class LambdaForm extends StandIn {
     }
 
     String name() {
-        return ObjectPath.lambda(home, owner, name);
+        return ObjectPathFormatter.lambda(home, owner, name);
+    }
+
+    /** Accepts only a lambda that the code of its class creates in the same way. */
+    @Override
+    void checkUntrusted(AllowedClasses allowed) throws IOException {
+        String found = allowed.findLambda(home, faces[0], owner, name + " " + descriptor, captured.length);
+        boolean isMethod = kind >= MethodHandleInfo.REF_invokeVirtual && kind <= MethodHandleInfo.REF_invokeInterface;
+        boolean hasMarkers = faces.length > 2 || faces.length == 2 && faces[1] != Serializable.class;
+        if (found == null || !isMethod || hasMarkers && !allowed.isAccepted(home)) {
+            throw new RefusedClassException(home, "declares a lambda that untrusted workers may not send");
+        }
+        instantiated = found;
     }
 
     @Override
@@ -76,10 +91,10 @@ final class LambdaForm extends StandIn {
         MethodHandle factory = factories.get(key);
         try {
             if (factory == null) {
-                factory = factory();
-                factories.put(key, factory);
+                MethodHandle made = factory(); // all threads use the first one; see Singletons
+                factory = Objects.requireNonNullElse(factories.putIfAbsent(key, made), made);
             }
-            return factory.invokeWithArguments(captured);
+            return (Object) factory.invokeExact(captured);
         } catch (Throwable e) {
             throw InvocationFailures.invalid("cannot recreate a lambda of " + home.getName(), e);
         }
@@ -102,7 +117,7 @@ final class LambdaForm extends StandIn {
             arguments.add(faces[i]);
         }
         CallSite made = LambdaMetafactory.altMetafactory(lookup, single.getName(), factory, arguments.toArray());
-        return made.getTarget();
+        return RecordFactory.spreading(made.getTarget());
     }
 
     private MethodHandles.Lookup lookup() throws IllegalAccessException {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import sun.reflect.ReflectionFactory;
 
 /**
- * Stand-in for a class loader. The application's loader is replaced with the reader's loader. A custom loader of a
- * library is recreated with the same fields.
+ * Serialized in place of a class loader. The application's loader is replaced with the reader's loader. A custom loader
+ * of a library is recreated with the same fields.
  */
 final class Loader extends StandIn {
     private final @Nullable Class<?> type;
@@ -71,6 +71,11 @@ final class Loader extends StandIn {
             slots.addAll(List.of(SerializedField.all(each)));
         }
         return slots.toArray(new SerializedField[0]);
+    }
+
+    @Override
+    void checkUntrusted(AllowedClasses allowed) throws IOException {
+        requireAccepted(allowed, type == null ? ClassLoader.class : type);
     }
 
     @Override

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.InvalidObjectException;
 import org.jspecify.annotations.Nullable;
 
-/** Creates stand-ins for loggers, which the reader looks up by name. Stateless. */
+/**
+ * Creates serializable replacements ({@link StandIn}) for loggers. The receiving process looks each logger up by name.
+ * Stateless.
+ */
 final class Loggers {
     /** For each logging API: the logger type, the factory class and the factory method. */
     private static final String[][] KNOWN = {
@@ -54,6 +57,28 @@ final class Loggers {
             this.source = source;
             this.method = method;
             this.name = name;
+        }
+
+        @Override
+        void checkUntrusted(AllowedClasses allowed) throws IOException {
+            boolean isFactory = false;
+            for (String[] known : KNOWN) {
+                isFactory |= known[1].equals(source.getName()) && known[2].equals(method);
+            }
+            if (!isFactory) {
+                throw new InvalidObjectException(source.getName() + "." + method + " does not return a logger");
+            }
+            if (!isNamedAfterClass(allowed)) { // logging libraries keep every logger that they have created
+                requireAccepted(allowed, source);
+            }
+        }
+
+        private boolean isNamedAfterClass(AllowedClasses allowed) {
+            try {
+                return allowed.allowsLiteral(Class.forName(name, false, allowed.loader()));
+            } catch (ClassNotFoundException e) {
+                return false;
+            }
         }
 
         @Override

@@ -6,9 +6,10 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
-/** Stand-in for a reflected field, method or constructor. */
+/** Serialized in place of a reflected field, method or constructor. */
 final class Member extends StandIn {
     private final Class<?> owner;
     private final @Nullable String name;
@@ -28,6 +29,11 @@ final class Member extends StandIn {
             name = code instanceof Constructor ? null : code.getName();
             parameters = code.getParameterTypes();
         }
+    }
+
+    @Override
+    void checkUntrusted(AllowedClasses allowed) throws IOException {
+        requireAccepted(allowed, parameters == null ? Field.class : name == null ? Constructor.class : Method.class);
     }
 
     @Override

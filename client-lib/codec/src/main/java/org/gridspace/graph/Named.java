@@ -2,15 +2,20 @@ package org.gridspace.graph;
 
 import java.io.IOException;
 import java.io.InvalidObjectException;
+import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
+import java.security.Provider;
 import java.security.SecureRandom;
 import java.security.Security;
 import org.jspecify.annotations.Nullable;
 
-/** Stand-in for an object that every process can look up by name, such as a path, a charset or a security provider. */
+/**
+ * Serialized in place of an object that every process can look up by name, such as a path, a charset or a security
+ * provider.
+ */
 final class Named extends StandIn {
     private final char kind;
     private final String name;
@@ -37,6 +42,15 @@ final class Named extends StandIn {
     }
 
     @Override
+    void checkUntrusted(AllowedClasses allowed) throws IOException {
+        if (kind == 'O' || kind == 'E') {
+            requireAccepted(allowed, PrintStream.class);
+        } else if (kind == 'V') {
+            requireAccepted(allowed, Provider.class);
+        }
+    }
+
+    @Override
     @Nullable
     Object original() throws IOException {
         return switch (kind) {
@@ -47,8 +61,15 @@ final class Named extends StandIn {
             case 'F' -> FileSystems.getDefault();
             case 'O' -> System.out;
             case 'E' -> System.err;
-            default -> throw new InvalidObjectException("unknown kind of named object: " + kind);
+            default ->
+                throw new InvalidObjectException(
+                        "the serialized data is malformed: unknown kind of named object: " + kind);
         };
+    }
+
+    @Override
+    long allocatedBytes() {
+        return name.length();
     }
 
     private SecureRandom random() {

@@ -3,19 +3,18 @@ package org.gridspace.graph;
 import com.esotericsoftware.kryo.KryoException;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InvalidObjectException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Serializes and deserializes an object together with all objects reachable from it. Thread-safe and stateless. */
 public final class ObjectGraph {
-    private static final int BUFFER = 4096;
-
     private ObjectGraph() {}
 
     /**
@@ -25,11 +24,46 @@ public final class ObjectGraph {
      * @throws IOException if the stream or a custom serialization method fails
      */
     public static void write(@Nullable Object root, OutputStream to, WriteHooks writeHooks) throws IOException {
-        Output out = new Output(to, BUFFER);
+        Predicate<Class<?>> allowed = writeHooks.allowedHooks();
+        write(
+                root,
+                to,
+                writeHooks,
+                allowed == null ? null : new HookSkipper(allowed, writeHooks.skippedHooks(), false));
+    }
+
+    static void write(@Nullable Object root, OutputStream to, WriteHooks writeHooks, @Nullable HookSkipper skipper)
+            throws IOException {
+        Output out = new GraphOutput(to);
         try {
-            new GraphWriter(out, writeHooks).write(root);
+            new GraphWriter(out, writeHooks, skipper).write(root);
         } catch (KryoException e) {
             throw cause(e);
+        }
+    }
+
+    /** Writes a graph for a trusting reader, and returns the numbers under which {@link #readAll} returns its objects. */
+    public static ObjectNumbers writeNumbered(@Nullable Object root, OutputStream to, WriteHooks writeHooks)
+            throws IOException {
+        var writer = new GraphWriter(new GraphOutput(to), writeHooks, null);
+        try {
+            writer.write(root);
+        } catch (KryoException e) {
+            throw cause(e);
+        }
+        return writer.numbers();
+    }
+
+    /**
+     * Like {@link #read(InputStream, long, ClassLoader, ReadHooks)}, but returns all objects by their {@linkplain
+     * ObjectNumbers numbers}, followed by the root.
+     */
+    public static List<@Nullable Object> readAll(InputStream from, long length, ClassLoader loader, ReadHooks readHooks)
+            throws IOException, ClassNotFoundException {
+        try {
+            return new GraphReader(new GraphInput(from), length, loader, readHooks).readAll();
+        } catch (RuntimeException e) {
+            throw failure(e);
         }
     }
 
@@ -41,54 +75,82 @@ public final class ObjectGraph {
     }
 
     /**
-     * Reads a graph from a stream. Input is buffered, so bytes after the end of the graph may be consumed.
+     * Reads a graph from a stream that a trusted process wrote. Input is buffered, so bytes after the end of the graph may be consumed.
      *
      * @param loader the loader that resolves the classes in the graph
-     * @throws java.io.InvalidClassException if the read hooks reject a class
+     *
      * @throws ClassNotFoundException if the loader cannot find a class
      * @throws IOException if the data is corrupt or a custom deserialization method rejects it
      */
     public static @Nullable Object read(InputStream from, ClassLoader loader, ReadHooks readHooks)
             throws IOException, ClassNotFoundException {
+        return read(from, Long.MAX_VALUE, loader, readHooks);
+    }
+
+    /** Like {@link #read(InputStream, ClassLoader, ReadHooks)}, but rejects arrays that exceed the stream's length. */
+    public static @Nullable Object read(InputStream from, long length, ClassLoader loader, ReadHooks readHooks)
+            throws IOException, ClassNotFoundException {
         try {
-            return new GraphReader(new Input(from, BUFFER), loader, readHooks).read();
-        } catch (KryoException e) {
-            throw cause(e);
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
+            return new GraphReader(new GraphInput(from), length, loader, readHooks).read();
         } catch (RuntimeException e) {
-            InvalidObjectException invalid = new InvalidObjectException("cannot deserialize the object graph: " + e);
-            invalid.initCause(e);
-            throw invalid;
+            throw failure(e);
         }
+    }
+
+    /**
+     * Reads a graph that anybody may have written.
+     *
+     * @param length the number of bytes in the stream, which determines how much memory and time reading may take
+     * @throws RefusedClassException if the graph contains something that would be read from a trusted writer
+     * @throws ClassNotFoundException if the loader cannot find a class
+     * @throws IOException if the data is corrupt or a deserialization method rejects it
+     */
+    public static @Nullable Object readUntrusted(InputStream from, long length, AllowedClasses allowed)
+            throws IOException, ClassNotFoundException {
+        try {
+            return new UntrustedGraphReader(new GraphInput(from), length, allowed).read();
+        } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError | InternalError e) {
+            throw failure(e);
+        }
+    }
+
+    private static IOException failure(Throwable thrown) {
+        if (thrown instanceof KryoException e) {
+            return cause(e);
+        } else if (thrown instanceof UncheckedIOException e && e.getCause() != null) {
+            return e.getCause();
+        }
+        var invalid = new InvalidObjectException("cannot deserialize the object graph: " + thrown);
+        invalid.initCause(thrown);
+        return invalid;
     }
 
     /** Reads a graph from a byte array. */
     public static @Nullable Object read(byte[] bytes, ClassLoader loader, ReadHooks readHooks)
             throws IOException, ClassNotFoundException {
-        return read(new ByteArrayInputStream(bytes), loader, readHooks);
+        try {
+            return new GraphReader(new Input(bytes), bytes.length, loader, readHooks).read();
+        } catch (RuntimeException e) {
+            throw failure(e);
+        }
     }
 
     /**
-     * Returns whether this process can write graphs. A modular application may lack the required module,
-     * {@code jdk.unsupported}.
+     * Checks that this process can read and write graphs.
+     *
+     * @throws IllegalStateException if the module {@code jdk.unsupported} is missing
      */
-    public static boolean isSupported() {
-        return ModuleLayer.boot().findModule("jdk.unsupported").isPresent();
+    public static void requireSupported() {
+        if (ModuleLayer.boot().findModule("jdk.unsupported").isEmpty()) {
+            throw new IllegalStateException("Gridspace needs the JDK module jdk.unsupported to copy objects, but this"
+                    + " Java process has not loaded it. Start Java with --add-modules jdk.unsupported, or add the"
+                    + " module to the runtime image");
+        }
     }
 
     /** Returns whether the bytes are an object graph rather than a Java serialization stream. */
     public static boolean isGraph(byte[] bytes) {
         return bytes.length > 0 && bytes[0] == StreamTag.VERSION;
-    }
-
-    /**
-     * Returns whether instances of a class are harmless values, regardless of the stream's content. These are certain
-     * JDK classes that are copied field by field, and the stand-ins for such values. Read hooks for untrusted writers
-     * must allow these classes. The other stand-ins in this package run code that the stream names.
-     */
-    public static boolean isSafeValueType(Class<?> type) {
-        return SafeTypes.has(type);
     }
 
     private static IOException cause(KryoException e) {

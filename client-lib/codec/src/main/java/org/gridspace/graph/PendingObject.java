@@ -24,6 +24,16 @@ final class PendingObject {
     int[] keys;
 
     int next;
+
+    /** The object in whose place this one is written, which is usually the same. */
+    Object original;
+
+    /** The length of the stream before the first of the referenced objects. */
+    long start;
+
+    /** The class whose deserialization methods would have restored this object or its holder, if the reader skips them. */
+    @Nullable
+    Class<?> skippedHooks;
     /** The primitive data that custom serialization wrote, or null if the class has no custom serialization. */
     private @Nullable Output data;
     /** For each class in the hierarchy, the end offset of its data and the end index of its references. */
@@ -32,6 +42,7 @@ final class PendingObject {
     PendingObject(int key, Object object, ClassLayout layout, WriteHooks writeHooks) throws IOException {
         this.key = key;
         this.object = object;
+        this.original = object;
         this.layout = layout;
         switch (layout.kind()) {
             case ARRAY -> references = (Object[]) object;
@@ -84,6 +95,12 @@ final class PendingObject {
         List<@Nullable Object> collected = out.references();
         references = collected.isEmpty() ? NOTHING : collected.toArray();
         data = out.data();
+    }
+
+    /** Returns whether the references are the contents of the original's own fields or elements. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isPlain() {
+        return original == object && data == null;
     }
 
     /** Returns the lock to hold while the contents of the object are read, or null if none is needed. */

@@ -2,11 +2,14 @@ package org.gridspace.graph;
 
 import java.awt.image.BufferedImage;
 import java.awt.image.IndexColorModel;
+import java.io.IOException;
+import java.io.InvalidObjectException;
+import java.lang.reflect.Array;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stand-in for a {@link BufferedImage} of a standard type: its size and its pixels. Native code trusts the fields of an
- * image, so they are never set directly from a stream.
+ * Serialized in place of a {@link BufferedImage} of a standard type. Holds the image's size and pixels. Native code
+ * trusts the fields of an image, so they are never set directly from a stream.
  */
 final class Picture extends StandIn {
     private final int width;
@@ -40,7 +43,22 @@ final class Picture extends StandIn {
     }
 
     @Override
-    Object original() {
+    void checkUntrusted(AllowedClasses allowed) {
+        // the image is built through its public API
+    }
+
+    @Override
+    long allocatedBytes() {
+        return Integer.BYTES
+                * (Math.min((long) width * height, Array.getLength(pixels)) + (palette == null ? 0 : palette.length));
+    }
+
+    @Override
+    Object original() throws IOException {
+        if ((long) width * height > Array.getLength(pixels)) {
+            throw new InvalidObjectException(
+                    "an image of " + width + " x " + height + " pixels has too little content");
+        }
         BufferedImage image = palette == null
                 ? new BufferedImage(width, height, type)
                 : new BufferedImage(width, height, type, colors(palette));

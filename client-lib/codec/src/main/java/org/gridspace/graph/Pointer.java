@@ -1,5 +1,6 @@
 package org.gridspace.graph;
 
+import java.io.IOException;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
@@ -9,8 +10,8 @@ import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stand-in for a weak or soft reference. The garbage collector manages the fields of these objects, so they must be
- * created with their constructors.
+ * Serialized in place of a weak or soft reference. The garbage collector manages the fields of these objects, so they
+ * must be created with their constructors.
  */
 final class Pointer extends StandIn {
     private final boolean isWeak;
@@ -19,6 +20,11 @@ final class Pointer extends StandIn {
     Pointer(Object reference) {
         isWeak = reference instanceof WeakReference;
         target = ((Reference<?>) reference).get();
+    }
+
+    @Override
+    void checkUntrusted(AllowedClasses allowed) {
+        // a reference only holds its target
     }
 
     @Override
@@ -32,6 +38,11 @@ final class Pointer extends StandIn {
 
         WeakMap(WeakHashMap<?, ?> map) {
             content = new HashMap<>(map);
+        }
+
+        @Override
+        void checkUntrusted(AllowedClasses allowed) throws IOException {
+            requireAccepted(allowed, WeakHashMap.class);
         }
 
         @Override

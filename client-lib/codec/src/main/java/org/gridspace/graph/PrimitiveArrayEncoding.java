@@ -2,16 +2,20 @@ package org.gridspace.graph;
 
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import java.io.StreamCorruptedException;
 import java.lang.reflect.Array;
 
-/** Reads and writes arrays of primitives. Stateless. */
+/** Reads and writes arrays of primitives, and checks the lengths of all arrays. Stateless. */
 final class PrimitiveArrayEncoding {
     private PrimitiveArrayEncoding() {}
 
     static void write(Output out, Object array) {
         int length = Array.getLength(array);
         out.writeVarInt(length, true);
-        if (array instanceof byte[] bytes) {
+        int size = size(array.getClass().getComponentType());
+        if (isCopiedInSlices(length, size)) {
+            new NumberArrayCopier(array, size).write(out);
+        } else if (array instanceof byte[] bytes) {
             out.writeBytes(bytes);
         } else if (array instanceof int[] numbers) {
             out.writeInts(numbers, 0, length);
@@ -30,14 +34,45 @@ final class PrimitiveArrayEncoding {
         }
     }
 
+    private static boolean isCopiedInSlices(int length, int elementBytes) {
+        return elementBytes > 1 && (long) length * elementBytes >= NumberArrayCopier.MIN_BYTES;
+    }
+
+    /** Reads the length of an array of references, and allocates the array. */
+    static Object[] allocateReferences(Input in, Class<?> element, long streamLength) throws StreamCorruptedException {
+        return (Object[]) Array.newInstance(element, length(in, 1, streamLength));
+    }
+
+    private static int length(Input in, int elementBytes, long streamLength) throws StreamCorruptedException {
+        int length = in.readVarInt(true);
+        if (length < 0 || (long) length * elementBytes > streamLength - in.total()) {
+            throw new StreamCorruptedException(
+                    "an array of " + length + " elements is declared in only " + streamLength + " bytes");
+        }
+        return length;
+    }
+
+    static int size(Class<?> element) {
+        if (element == long.class || element == double.class) {
+            return Long.BYTES;
+        } else if (element == int.class || element == float.class) {
+            return Integer.BYTES;
+        }
+        return element == short.class || element == char.class ? Short.BYTES : 1;
+    }
+
     /**
-     * Reads the elements of an array whose length the caller has already checked.
+     * Reads an array.
      *
      * @param element the primitive component type
+     * @param streamLength the number of bytes in the whole stream
      */
-    static Object read(Input in, Class<?> element, int length) {
-        if (element == byte.class) {
-            return StringEncoding.bytes(in, length);
+    static Object read(Input in, Class<?> element, long streamLength) throws StreamCorruptedException {
+        int length = length(in, size(element), streamLength);
+        if (isCopiedInSlices(length, size(element))) {
+            return new NumberArrayCopier(Array.newInstance(element, length), size(element)).read(in);
+        } else if (element == byte.class) {
+            return in.readBytes(length);
         } else if (element == int.class) {
             return in.readInts(length);
         } else if (element == long.class) {

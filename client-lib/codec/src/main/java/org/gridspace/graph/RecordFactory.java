@@ -17,6 +17,13 @@ final class RecordFactory {
         }
     };
 
+    private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+            return type.getRecordComponents();
+        }
+    };
+
     private RecordFactory() {}
 
     private static MethodHandle constructor(Class<?> type) {
@@ -30,15 +37,21 @@ final class RecordFactory {
             MethodHandle made = canonical.trySetAccessible()
                     ? MethodHandles.lookup().unreflectConstructor(canonical)
                     : UnsafeAccess.TrustedLookup.ALL.unreflectConstructor(canonical);
-            return made.asFixedArity(); // the last component may be varargs
+            return spreading(made.asFixedArity()); // the last component may be varargs
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e); // cannot happen: every record has a canonical constructor
         }
     }
 
+    /** Adapts a factory so that it takes its arguments as an {@code Object[]} and returns an {@code Object}. */
+    static MethodHandle spreading(MethodHandle factory) {
+        return factory.asType(factory.type().generic())
+                .asSpreader(Object[].class, factory.type().parameterCount());
+    }
+
     /** Creates a record from component values keyed by name. */
     static Object make(Class<?> type, Map<String, @Nullable Object> values) throws IOException {
-        RecordComponent[] components = type.getRecordComponents();
+        RecordComponent[] components = COMPONENTS.get(type);
         @Nullable Object[] arguments = new @Nullable Object[components.length];
         for (int i = 0; i < arguments.length; i++) {
             Object value = values.get(components[i].getName());
@@ -48,7 +61,7 @@ final class RecordFactory {
                     : value;
         }
         try {
-            return CONSTRUCTORS.get(type).invokeWithArguments(arguments);
+            return (Object) CONSTRUCTORS.get(type).invokeExact(arguments);
         } catch (Throwable e) {
             throw InvocationFailures.invalid("cannot create an instance of " + type.getName(), e);
         }

@@ -1,5 +1,7 @@
 package org.gridspace.graph;
 
+import java.io.IOException;
+import java.io.InvalidObjectException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -7,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stand-in for a map iterator, which holds the remaining elements. The iterator's internal position would not be valid
- * in the copy of the map.
+ * Serialized in place of a map iterator, as a list of the elements that the iterator has not yet returned. The
+ * iterator's internal position would not be valid in the copy of the map.
  */
 final class Remaining extends StandIn {
     private final List<@Nullable Object> elements = new ArrayList<>();
@@ -27,6 +29,14 @@ final class Remaining extends StandIn {
                 && outer != null
                 && outer.getClassLoader() == null
                 && Map.class.isAssignableFrom(outer);
+    }
+
+    @Override
+    void checkUntrusted(AllowedClasses allowed) throws IOException {
+        if (elements.getClass() != ArrayList.class) {
+            throw new InvalidObjectException(
+                    "cannot deserialize an iterator: its remaining elements were not sent as a plain list");
+        }
     }
 
     @Override

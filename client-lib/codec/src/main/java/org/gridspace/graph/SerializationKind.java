@@ -28,7 +28,8 @@ enum SerializationKind {
 
     static SerializationKind of(int ordinal) {
         if (ordinal < 0 || ordinal >= ALL.length) {
-            throw new IllegalArgumentException("unknown serialization kind: " + ordinal);
+            throw new IllegalArgumentException(
+                    "the serialized data is malformed: unknown serialization kind: " + ordinal);
         }
         return ALL[ordinal];
     }

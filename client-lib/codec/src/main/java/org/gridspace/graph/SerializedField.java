@@ -40,6 +40,10 @@ final class SerializedField {
         return new SerializedField(Object.class, name, type, null);
     }
 
+    static SerializedField of(Field field) {
+        return new SerializedField(field.getDeclaringClass(), field.getName(), code(field.getType()), field);
+    }
+
     /** Returns the fields that Java serialization would write for the class. */
     static SerializedField[] serial(Class<?> owner) {
         ObjectStreamClass description = ObjectStreamClass.lookup(owner);
@@ -69,7 +73,7 @@ final class SerializedField {
         List<SerializedField> slots = new ArrayList<>();
         for (Field field : owner.getDeclaredFields()) {
             if (!Modifier.isStatic(field.getModifiers()) && !isMapInternal(field)) {
-                slots.add(new SerializedField(owner, field.getName(), code(field.getType()), field));
+                slots.add(of(field));
             }
         }
         return slots.toArray(NONE);
@@ -103,6 +107,10 @@ final class SerializedField {
     /** Returns the type code as in a field descriptor. Arrays may be reported as {@code L}. */
     char type() {
         return type;
+    }
+
+    Class<?> declaredType() {
+        return field == null ? Object.class : field.getType();
     }
 
     boolean isPrimitive() {

@@ -1,10 +1,13 @@
 package org.gridspace.graph;
 
+import java.io.IOException;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
-/** Stand-in for a {@code ServiceLoader}. The reader looks up the providers again with its own class loader. */
+/**
+ * Serialized in place of a {@code ServiceLoader}. The reader looks up the providers again with its own class loader.
+ */
 final class Services extends StandIn {
     private static final UnsafeFieldAccessor SERVICE = field("service");
     private static final UnsafeFieldAccessor LOADER = field("loader");
@@ -22,7 +25,13 @@ final class Services extends StandIn {
     }
 
     @Override
+    void checkUntrusted(AllowedClasses allowed) throws IOException {
+        requireAccepted(allowed, ServiceLoader.class);
+    }
+
+    @Override
     Object original() {
+        Services.class.getModule().addUses(service); // a named module may load only the services that it uses
         return ServiceLoader.load(service, loader);
     }
 }

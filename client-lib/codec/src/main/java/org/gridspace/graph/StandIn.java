@@ -37,4 +37,23 @@ abstract class StandIn {
     Object original(ClassLoader program) throws IOException {
         return original();
     }
+
+    /**
+     * Checks a stand-in whose fields an untrusted writer has set, before it is converted.
+     *
+     * @throws RefusedClassException if converting it would run code, or yield an object, that is not allowed
+     */
+    abstract void checkUntrusted(AllowedClasses allowed) throws IOException;
+
+    /** Returns the number of bytes that the conversion allocates, if that depends on the fields. */
+    long allocatedBytes() {
+        return 0;
+    }
+
+    /** Refuses a stand-in for objects of a class unless the user has accepted that class. */
+    static void requireAccepted(AllowedClasses allowed, Class<?> type) throws RefusedClassException {
+        if (!allowed.isAccepted(type)) {
+            throw RefusedClassException.notAllowed(type);
+        }
+    }
 }

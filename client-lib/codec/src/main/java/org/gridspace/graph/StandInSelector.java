@@ -5,6 +5,7 @@ import java.io.Serializable;
 import java.lang.invoke.MethodHandle;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Array;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
@@ -16,11 +17,13 @@ import java.security.SecureRandom;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.ServiceLoader;
+import java.util.SimpleTimeZone;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the stand-in for objects that are sent by name or must be recreated in a special way. Confined to one thread.
+ * Selects the {@link StandIn} that is serialized in place of an object that must be looked up by name or recreated in a
+ * special way. Confined to one thread.
  */
 final class StandInSelector {
     private static final ClassValue<Rule> RULES = new ClassValue<>() {
@@ -49,6 +52,10 @@ final class StandInSelector {
     private static final int MAX_HOLDER_DEPTH = 6;
 
     private final WriteHooks writeHooks;
+    private final @Nullable HookSkipper skipper;
+
+    /** Whether the current object is part of one whose deserialization methods would have restored library constants. */
+    private boolean replacesHooks;
 
     private enum Rule {
         NONE,
@@ -67,7 +74,8 @@ final class StandInSelector {
         REFUSED
     }
 
-    StandInSelector(WriteHooks writeHooks) {
+    StandInSelector(WriteHooks writeHooks, @Nullable HookSkipper skipper) {
+        this.skipper = skipper;
         this.writeHooks = writeHooks;
     }
 
@@ -127,7 +135,7 @@ final class StandInSelector {
      */
     Object of(Object object, Deque<PendingObject> path) throws IOException {
         return switch (RULES.get(object.getClass())) {
-            case NONE -> object;
+            case NONE -> isLibraryMarker(object, path) ? constant(object, path) : object;
             case CONSTANT -> constant(object, path);
             case LAMBDA -> {
                 Object constant = constant(object, path);
@@ -154,6 +162,9 @@ final class StandInSelector {
      * returns the object.
      */
     private Object constant(Object object, Deque<PendingObject> path) {
+        replacesHooks = !path.isEmpty()
+                && path.getLast().skippedHooks != null
+                && (!object.getClass().isArray() || Array.getLength(object) == 0);
         Class<?> home = Constants.home(object.getClass());
         Field field = home == Object.class || home.isArray() || !readerHasConstants(home)
                 ? null
@@ -168,10 +179,37 @@ final class StandInSelector {
         if (field == null && isComparedByIdentity && readerHasConstants(object.getClass())) {
             field = writeHooks.constantOf(object);
         }
-        return field == null ? object : new Constants.Constant(field);
+        boolean isCopied = field != null
+                && replacesHooks
+                && !ClassLayout.isJdk(field.getDeclaringClass())
+                && !Constants.needsName(object);
+        return field == null || isCopied ? object : new Constants.Constant(field);
+    }
+
+    /** Returns whether there is a special rule for the instances of a class, apart from that for constants. */
+    static boolean hasOwnStandIn(Class<?> type) {
+        Rule rule = RULES.get(type);
+        return rule != Rule.NONE && rule != Rule.CONSTANT;
+    }
+
+    static boolean isComparedByIdentity(Class<?> type) {
+        return COMPARED_BY_IDENTITY.get(type);
+    }
+
+    /** Returns whether a serializable object may be a constant that the skipped methods of its holder would restore. */
+    private boolean isLibraryMarker(Object object, Deque<PendingObject> path) {
+        return skipper != null
+                && !path.isEmpty()
+                && path.getLast().skippedHooks != null
+                && !(object instanceof Enum)
+                && skipper.isLibrary(object.getClass())
+                && isComparedByIdentity(object.getClass());
     }
 
     private @Nullable Field constantAbove(Object object, Class<?> holder) {
+        if (holder == SimpleTimeZone.class) {
+            return null; // its constant is a mutable array, which an untrusted writer may send only as a copy
+        }
         Field field = null;
         for (Class<?> each = holder;
                 field == null && each != null && readerHasConstants(each);
@@ -182,8 +220,9 @@ final class StandInSelector {
     }
 
     private boolean readerHasConstants(Class<?> type) {
-        ClassLoader loader = type.getClassLoader();
-        return loader == null || loader == ClassLoader.getPlatformClassLoader() || writeHooks.hasConstants(type);
+        return ClassLayout.isJdk(type)
+                || writeHooks.hasConstants(type)
+                || replacesHooks && skipper != null && skipper.isLibrary(type);
     }
 
     private static Object named(Object object) {

@@ -33,6 +33,18 @@ final class StreamClassDescriptor {
         this.references = slots(stages, false);
     }
 
+    ClassLayout requireLayout() throws ClassNotFoundException {
+        if (layout == null) {
+            throw new ClassNotFoundException(name);
+        }
+        return layout;
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    Object enumConstant(String constant) throws ClassNotFoundException {
+        return Enum.valueOf((Class) requireLayout().type(), constant);
+    }
+
     /** Returns the descriptor of a proxy class, whose only state is its invocation handler. */
     static StreamClassDescriptor proxy(Class<?> type) {
         List<StreamLevel> stages = new ArrayList<>();

@@ -1,5 +1,7 @@
 package org.gridspace.graph;
 
+import java.io.StreamCorruptedException;
+
 /**
  * Defines the tags that start the items of an object graph stream. A tag of {@link #FIRST_CLASS} or higher starts an
  * object of the class with the number {@code tag - FIRST_CLASS}.
@@ -32,5 +34,24 @@ final class StreamTag {
      */
     static final int FIELDS_ONLY = 127;
 
+    /** Written before the kind in a class descriptor: only the JDK's serialization methods apply to the instances. */
+    static final int SKIPS_HOOKS = 126;
+
     private StreamTag() {}
+
+    static void checkVersion(int version) throws StreamCorruptedException {
+        if (version != VERSION) {
+            throw new StreamCorruptedException(
+                    "cannot deserialize the data: it is not in Gridspace's object format, or a newer release wrote it");
+        }
+    }
+
+    /** Returns the number of the object that a reference denotes, given the number of objects so far. */
+    static int objectNumber(int distance, int count) throws StreamCorruptedException {
+        if (distance <= 0 || distance > count) {
+            throw new StreamCorruptedException("the serialized data is malformed: invalid back reference: distance "
+                    + distance + " after " + count + " objects");
+        }
+        return count - distance;
+    }
 }

@@ -53,7 +53,7 @@ final class StringEncoding {
     /** Validates a length that was read from the stream. */
     static int length(long announced) {
         if (announced < 0 || announced > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("invalid length " + announced);
+            throw new IllegalArgumentException("the serialized data is malformed: invalid length " + announced);
         }
         return (int) announced;
     }

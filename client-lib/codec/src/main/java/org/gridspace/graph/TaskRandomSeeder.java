@@ -26,6 +26,13 @@ public final class TaskRandomSeeder {
 
     private TaskRandomSeeder() {}
 
+    /** Returns whether the numbers that a task draws from an object of the class may depend on the task's number. */
+    public static boolean mayReseed(Class<?> type) {
+        return RandomGenerator.class.isAssignableFrom(type)
+                && !SecureRandom.class.isAssignableFrom(type)
+                && type != ThreadLocalRandom.class;
+    }
+
     /**
      * Returns the object that a task receives for a deserialized object: a reseeded generator, or else the object
      * itself.
@@ -33,10 +40,7 @@ public final class TaskRandomSeeder {
      * @param task the number of the task within its job
      */
     public static @Nullable Object forTask(@Nullable Object read, long task) {
-        if (task == 0
-                || !(read instanceof RandomGenerator source)
-                || read instanceof SecureRandom
-                || read instanceof ThreadLocalRandom) {
+        if (task == 0 || !(read instanceof RandomGenerator source) || !mayReseed(read.getClass())) {
             return read;
         } else if (read instanceof Random random) {
             random.setSeed(seed(random.nextLong(), task));

@@ -113,6 +113,29 @@ final class UnsafeAccess {
         };
     }
 
+    /** Reads eight bytes of an array of primitives. */
+    static long word(Object array, long offset) {
+        return DIRECT ? UNSAFE.getLong(array, offset) : InternalUnsafeAccess.number(array, offset, 'J');
+    }
+
+    /** Returns the offset of the first element in an array of primitives. */
+    static long firstElementOffset(Object array) {
+        if (array instanceof long[]) {
+            return Unsafe.ARRAY_LONG_BASE_OFFSET;
+        } else if (array instanceof double[]) {
+            return Unsafe.ARRAY_DOUBLE_BASE_OFFSET;
+        } else if (array instanceof int[]) {
+            return Unsafe.ARRAY_INT_BASE_OFFSET;
+        } else if (array instanceof float[]) {
+            return Unsafe.ARRAY_FLOAT_BASE_OFFSET;
+        } else if (array instanceof short[]) {
+            return Unsafe.ARRAY_SHORT_BASE_OFFSET;
+        } else if (array instanceof char[]) {
+            return Unsafe.ARRAY_CHAR_BASE_OFFSET;
+        }
+        return array instanceof byte[] ? Unsafe.ARRAY_BYTE_BASE_OFFSET : Unsafe.ARRAY_BOOLEAN_BASE_OFFSET;
+    }
+
     static void setNumber(Object holder, long offset, char type, long value) {
         if (!DIRECT) {
             InternalUnsafeAccess.setNumber(holder, offset, type, value);

@@ -7,7 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the types that cannot be used in another process, each with advice for the user. Stateless. */
+/** Lists the types whose instances cannot be sent to another process, each with advice for the user. Stateless. */
 final class UnsendableTypes {
     private static final String OPEN = "open it in the task";
     private static final String THREADS = "start it in the task; tasks may create threads";
@@ -88,7 +88,7 @@ final class UnsendableTypes {
      * Returns whether instances probably hold a native address: the class has native methods and a {@code long}
      * instance field.
      */
-    private static boolean isNative(Class<?> type) {
+    static boolean isNative(Class<?> type) {
         boolean isNative = false;
         boolean hasAddress = false;
         try {

@@ -3,12 +3,29 @@ package org.gridspace.graph;
 import java.io.IOException;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Callbacks that customize and observe how an object graph is written. Called on the writing thread. */
 public interface WriteHooks {
     /** Writes everything unchanged. */
     WriteHooks PLAIN = new WriteHooks() {};
+
+    /** The serialized size from which an object is reported to {@link #onLarge}. */
+    int LARGE_BYTES = 16 << 10;
+
+    /** The maximum depth of an object that is reported to {@link #onLarge}. */
+    int MAX_LARGE_DEPTH = 16;
+
+    /**
+     * Called for each large object near the root, after the calls for the objects that it holds.
+     *
+     * @param depth the number of references between the root and the object
+     * @param bytes the size of the object and of all objects that were first reached through it
+     * @param isPlain whether the objects that were written for it are those in its fields, rather than ones that a
+     *     serialization method or stand-in may have created
+     */
+    default void onLarge(Object object, int depth, long bytes, boolean isPlain) {}
 
     /**
      * Returns the object to write in place of one that is encountered for the first time, by default the object itself.
@@ -60,5 +77,17 @@ public interface WriteHooks {
      */
     default boolean hasConstants(Class<?> library) {
         return false;
+    }
+
+    /**
+     * Returns the classes outside the JDK whose deserialization methods the reader runs, or null if it trusts this writer and runs all of them. The other classes are written field by field.
+     */
+    default @Nullable Predicate<Class<?>> allowedHooks() {
+        return null;
+    }
+
+    /** Returns the classes whose deserialization methods must not run in the writing process either, if there are any. */
+    default @Nullable SkippedHooks skippedHooks() {
+        return null;
     }
 }

@@ -7,46 +7,61 @@ import java.net.ServerSocket;
 import javax.net.ServerSocketFactory;
 import javax.net.SocketFactory;
 import org.gridspace.keys.GridSockets;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.MemberServerSocket;
 import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates server sockets that are bound to one local address. If the process has credentials, the sockets accept only
+ * Creates server sockets that are bound to one local address. If its identity has credentials, the sockets accept only
  * grid members. Immutable. Objects that River exports with equal factories share a port.
  */
 public class BoundServerSocketFactory extends ServerSocketFactory {
     private static final int BACKLOG = 128;
 
     private final String host;
+    private final Identity identity;
 
-    /** Creates a factory for sockets that listen on the given address. */
+    /** Creates a factory for sockets that listen on the given address with the default credentials of the process. */
     public BoundServerSocketFactory(String host) {
+        this(host, ProcessCredentials.identity());
+    }
+
+    /** Creates a factory for sockets that listen on the given address with the given identity. */
+    public BoundServerSocketFactory(String host, Identity identity) {
         this.host = host;
+        this.identity = identity;
+    }
+
+    /** Returns the identity with which the sockets accept connections. */
+    protected final Identity identity() {
+        return identity;
     }
 
     /**
      * Returns the client socket factory for proxies of objects in a tracker or a host. Returns null, which means plain
-     * TCP to River, if the process has no credentials.
+     * TCP to River, if the identity has no credentials.
      */
-    public static @Nullable SocketFactory serverClientSockets() {
-        return ProcessCredentials.ofProcess() == null ? null : new GridSockets();
+    public static @Nullable SocketFactory serverClientSockets(Identity identity) {
+        return identity.isMember() ? GridSockets.toServers(identity) : null;
     }
 
     /**
-     * Returns the client socket factory for proxies of objects in this process, or null if the process has no
+     * Returns the client socket factory for proxies of objects in this process, or null if the identity has no
      * credentials.
      */
-    public static @Nullable SocketFactory localClientSockets() {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
-        return keys == null || keys.member().serves() ? serverClientSockets() : GridSockets.toAnyMember();
+    public static @Nullable SocketFactory localClientSockets(Identity identity) {
+        MemberCredentials keys = identity.credentials();
+        return keys == null || keys.member().serves()
+                ? serverClientSockets(identity)
+                : GridSockets.toAnyMember(identity);
     }
 
     /** Creates an unbound socket. All other factory methods delegate to this one. */
     @Override
     public ServerSocket createServerSocket() throws IOException {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys = identity.credentials();
         return keys == null ? new ServerSocket() : new MemberServerSocket(keys, null);
     }
 
@@ -71,7 +86,8 @@ public class BoundServerSocketFactory extends ServerSocketFactory {
     public boolean equals(Object other) {
         return other instanceof BoundServerSocketFactory sockets
                 && sockets.getClass() == getClass()
-                && sockets.host.equals(host);
+                && sockets.host.equals(host)
+                && sockets.identity.equals(identity);
     }
 
     @Override

@@ -7,26 +7,26 @@ import java.io.ObjectInputFilter;
 import java.rmi.Remote;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
-import net.jini.io.MarshalInputStream;
 import org.gridspace.codec.ClassFilterInfo;
+import org.gridspace.keys.Identity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the arguments of a remote call through a filter and never downloads classes. Stubs often implement interfaces
- * of the caller that extend the parameter type. Interfaces that are unknown or rejected are replaced with the method's
- * remote parameter types. Confined to the reading thread.
+ * Reads the arguments of a remote call through a filter and never downloads classes. A stub that is passed as an
+ * argument often implements the caller's own subinterfaces of the parameter type. Interfaces that are unknown or
+ * rejected are replaced with the method's remote parameter types. Confined to the reading thread.
  */
-final class FilteredArgumentInput extends MarshalInputStream {
+final class FilteredArgumentInput extends IdentityInputStream {
     private final ClassLoader loader;
     private ObjectInputFilter filter = info -> ObjectInputFilter.Status.REJECTED;
     private List<String> wanted = List.of();
     private @Nullable Class<?> rejected;
 
-    FilteredArgumentInput(InputStream in, ClassLoader loader, Collection<?> context) throws IOException {
-        super(in, loader, false, loader, Collections.unmodifiableCollection(context));
+    FilteredArgumentInput(InputStream in, ClassLoader loader, Collection<?> context, Identity identity)
+            throws IOException {
+        super(in, loader, context, identity);
         this.loader = loader;
     }
 

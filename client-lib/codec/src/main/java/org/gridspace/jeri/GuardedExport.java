@@ -25,6 +25,7 @@ import net.jini.jeri.InvocationDispatcher;
 import net.jini.jeri.ServerCapabilities;
 import net.jini.jeri.tcp.TcpServerEndpoint;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
@@ -38,16 +39,24 @@ import org.jspecify.annotations.Nullable;
  * @param callable tests whether the method with the given name may be called remotely
  * @param filters creates the filter for the arguments of one call of the named method; if null, only {@code long}
  *     arguments are read and all object arguments are null
- * @param members in a process with credentials, receives the calling member and the method name, and throws an
+ * @param members if the identity has credentials, receives the calling member and the method name, and throws an
  *     exception to deny the call
+ * @param identity the identity that accepts the calls, and with which stubs among the arguments connect
  */
 public record GuardedExport(
         Predicate<String> callable,
         @Nullable Function<String, ObjectInputFilter> filters,
-        BiConsumer<Member, String> members) {
-    /** Creates export rules that allow calls from all members. */
+        BiConsumer<Member, String> members,
+        Identity identity) {
+    /** Creates export rules that allow calls from all members, with the default credentials of the process. */
     public GuardedExport(Predicate<String> callable, @Nullable Function<String, ObjectInputFilter> filters) {
-        this(callable, filters, (member, method) -> {});
+        this(callable, filters, ProcessCredentials.identity());
+    }
+
+    /** Creates export rules that allow calls from all members of the identity's grid. */
+    public GuardedExport(
+            Predicate<String> callable, @Nullable Function<String, ObjectInputFilter> filters, Identity identity) {
+        this(callable, filters, (member, method) -> {}, identity);
     }
 
     /**
@@ -59,8 +68,8 @@ public record GuardedExport(
                 TcpServerEndpoint.getInstance(
                         advertised,
                         0,
-                        BoundServerSocketFactory.localClientSockets(),
-                        new BoundServerSocketFactory(host)),
+                        BoundServerSocketFactory.localClientSockets(identity),
+                        new BoundServerSocketFactory(host, identity)),
                 null);
     }
 
@@ -127,7 +136,8 @@ public record GuardedExport(
                 Object impl, InboundRequest request, boolean integrity, Collection context) throws IOException {
             return rules.filters == null
                     ? new NumericArgumentInput(request.getRequestInputStream())
-                    : new FilteredArgumentInput(request.getRequestInputStream(), getClassLoader(), context);
+                    : new FilteredArgumentInput(
+                            request.getRequestInputStream(), getClassLoader(), context, rules.identity);
         }
 
         @Override
@@ -135,7 +145,7 @@ public record GuardedExport(
             if (!rules.callable.test(method.getName())) {
                 throw new SecurityException(method.getName() + " cannot be called remotely");
             }
-            if (ProcessCredentials.ofProcess() != null) {
+            if (rules.identity.isMember()) {
                 rules.members.accept(caller(context), method.getName());
             }
         }

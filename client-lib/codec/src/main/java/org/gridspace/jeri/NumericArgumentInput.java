@@ -60,6 +60,6 @@ final class NumericArgumentInput extends ObjectInputStream {
 
     @Override
     protected Class<?> resolveProxyClass(String... interfaces) throws ClassNotFoundException {
-        throw new ClassNotFoundException("proxy classes are not resolved");
+        throw new ClassNotFoundException("the arguments of this remote call may not contain proxy classes");
     }
 }

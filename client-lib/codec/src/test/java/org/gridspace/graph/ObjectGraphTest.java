@@ -3,16 +3,13 @@ package org.gridspace.graph;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.awt.image.BufferedImage;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InvalidClassException;
 import java.io.Serializable;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -28,9 +25,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import org.assertj.core.api.InstanceOfAssertFactories;
-import org.gridspace.codec.JdkValueClasses;
 import org.gridspace.graph.PlatformValues.Value;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -314,51 +308,6 @@ class ObjectGraphTest {
         refuses(List.of(new CountDownLatch(1)), "grid.countDownLatch");
     }
 
-    /** Allows only what an untrusted peer may send without the program's classes. */
-    private static final ReadHooks CAUTIOUS = new ReadHooks() {
-        @Override
-        public boolean allows(Class<?> type, int length) {
-            Class<?> element = type;
-            while (element.isArray()) {
-                element = element.getComponentType();
-            }
-            return length < 10_000
-                    && (element.isPrimitive()
-                            || JdkValueClasses.isData(element)
-                            || ObjectGraph.isSafeValueType(element));
-        }
-    };
-
-    /** Allows every class, and limits only the length. */
-    private static final ReadHooks BOUNDED = new ReadHooks() {
-        @Override
-        public boolean allows(Class<?> type, int length) {
-            return length < 10_000;
-        }
-    };
-
-    @Test
-    void read_fromStranger_takesValuesAndNoCode() throws Exception {
-        Function<Integer, Integer> code = n -> n + 1;
-        List<Object> values = List.of(
-                IntStream.range(0, 9).summaryStatistics(),
-                new HashMap<>(Map.of(1, 2)).keySet(),
-                DateTimeFormatter.ofPattern("yyyy"),
-                Path.of("a"),
-                new ArrayList<>(List.of(1, 2, 3)).subList(0, 1),
-                new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB));
-
-        assertThat(ObjectGraph.read(ObjectGraph.write(values, WriteHooks.PLAIN), loader(), CAUTIOUS))
-                .asInstanceOf(InstanceOfAssertFactories.LIST)
-                .hasSize(values.size());
-        for (Object refused :
-                new Object[] {code, new Link(), String.class.getMethod("length"), System.getLogger("a")}) {
-            byte[] bytes = ObjectGraph.write(refused, WriteHooks.PLAIN);
-            assertThatThrownBy(() -> ObjectGraph.read(bytes, loader(), CAUTIOUS))
-                    .isInstanceOf(InvalidClassException.class);
-        }
-    }
-
     @Test
     void read_ofDamagedBytes_failsAsReading() throws Exception {
         byte[] right = ObjectGraph.write(
@@ -368,7 +317,7 @@ class ObjectGraphTest {
             byte[] damaged = right.clone();
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             try {
-                ObjectGraph.read(damaged, loader(), i % 2 == 0 ? CAUTIOUS : BOUNDED);
+                ObjectGraph.read(damaged, loader(), ReadHooks.TRUSTING);
             } catch (IOException | ClassNotFoundException e) {
                 assertThat(e).isNotNull(); // only these exceptions are acceptable
             }

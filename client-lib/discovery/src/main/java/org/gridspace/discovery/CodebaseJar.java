@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.gridspace.river.codebase.Codebase;
 
 /**
- * A jar of proxy classes for download by Jini clients that do not have Gridspace on their class path. Immutable.
+ * A jar of proxy classes that Jini clients download if they do not have Gridspace on their class path. Immutable.
  *
  * @param name the file name of the jar in its URL
  * @param prefix the common prefix of the names of the proxy classes in the jar

@@ -39,7 +39,7 @@ public record FoundMember(MemberInfo info, Instant since) {
      * Creates a member from the text fields of a {@link Peer} attribute. Returns an empty optional if a required field
      * is missing or malformed. Malformed additional attributes are skipped.
      */
-    static Optional<FoundMember> of(Map<String, String> texts) {
+    public static Optional<FoundMember> of(Map<String, String> texts) {
         String kind = texts.get("kind");
         String name = texts.get("name");
         String id = texts.get("id");

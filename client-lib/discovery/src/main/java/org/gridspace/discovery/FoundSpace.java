@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceProbe;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.ProcessCredentials;
 
@@ -22,23 +23,31 @@ public record FoundSpace(SpaceAddress address, RemoteSpace proxy) {
      */
     public static final String DIRECT = "direct";
 
-    private static String nearest(MemberInfo info) {
+    private static String nearest(MemberInfo info, Identity identity) {
         String direct = info.attributes().getOrDefault(DIRECT, "");
-        MemberCredentials keys = direct.isEmpty() ? null : ProcessCredentials.ofProcess();
+        MemberCredentials keys = identity.credentials();
         return keys != null && direct.startsWith(keys.member().name() + "@")
                 ? direct.substring(direct.indexOf('@') + 1)
                 : info.address();
     }
 
-    static FoundSpace at(SpaceAddress address) {
-        return new FoundSpace(address, new RemoteSpace(address));
+    static FoundSpace at(SpaceAddress address, Identity identity) {
+        return new FoundSpace(address, new RemoteSpace(address, null, identity));
     }
 
-    /** Returns the space that a registration describes, or an empty optional if its address is invalid. */
+    /** Returns the space that a registration describes, with the default credentials of the process. */
     public static Optional<FoundSpace> of(MemberInfo info) {
+        return of(info, ProcessCredentials.identity());
+    }
+
+    /**
+     * Returns the space that a registration describes, with a proxy that has the given identity, or an empty optional if
+     * its address is invalid.
+     */
+    public static Optional<FoundSpace> of(MemberInfo info, Identity identity) {
         try {
-            TrackerAddress at = TrackerAddress.parse(nearest(info));
-            return Optional.of(at(new SpaceAddress(at.host(), at.port(), info.id(), info.name())));
+            TrackerAddress at = TrackerAddress.parse(nearest(info, identity));
+            return Optional.of(at(new SpaceAddress(at.host(), at.port(), info.id(), info.name()), identity));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -48,6 +57,6 @@ public record FoundSpace(SpaceAddress address, RemoteSpace proxy) {
      * Returns whether this space, and not a different one, answers at its address. Blocks for at most the given time.
      */
     public boolean isAlive(Duration timeout) {
-        return SpaceProbe.isThere(address, timeout);
+        return SpaceProbe.isThere(address, timeout, proxy.identity());
     }
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +36,7 @@ public final class Gossip {
     private final boolean isOn;
 
     private final MembershipTable known = new MembershipTable();
-    private final List<TrackerSearch> searches = new CopyOnWriteArrayList<>();
+    private final List<TrackerDiscovery> searches = new CopyOnWriteArrayList<>();
     private final Map<UUID, Runnable> unannounced = new ConcurrentHashMap<>();
     private volatile List<HostPort> peers;
     private volatile @Nullable SearchTargets aim;
@@ -109,7 +108,7 @@ public final class Gossip {
         changed();
     }
 
-    private void aim(TrackerSearch search) {
+    private void aim(TrackerDiscovery search) {
         SearchTargets now = aim;
         if (now != null) {
             search.setGiven(now.trackers);
@@ -120,7 +119,7 @@ public final class Gossip {
     }
 
     /** Registers a search that has started. The first search starts gossiping. */
-    void attach(TrackerSearch search, GridNetwork network) {
+    void attach(TrackerDiscovery search, GridNetwork network) {
         if (!isOn) {
             return;
         }
@@ -139,7 +138,7 @@ public final class Gossip {
     }
 
     /** Unregisters a search that has ended. The last search closes the gossip port. */
-    synchronized void detach(TrackerSearch search) {
+    synchronized void detach(TrackerDiscovery search) {
         ActiveState last = active;
         if (searches.remove(search) && searches.isEmpty() && last != null) {
             active = null;
@@ -238,9 +237,9 @@ public final class Gossip {
     }
 
     /** Processes a member's reply to a gossip request. */
-    void answered(GossipEndpoint other, List<MemberSighting> sightings) {
+    void answered(GossipEndpoint other, GossipServer.Message reply) {
         informant = other.place();
-        told(sightings);
+        told(reply);
     }
 
     /**
@@ -253,7 +252,7 @@ public final class Gossip {
             known.add(member);
             unannounced.put(member.info().id(), told);
             changed();
-            searches.forEach(TrackerSearch::membersChanged);
+            searches.forEach(TrackerDiscovery::membersChanged);
         }
     }
 
@@ -314,7 +313,7 @@ public final class Gossip {
         listedMillis = now();
         if (look.answers() >= maxAnswers) { // a missing tracker is no evidence about which grid it belongs to
             maxAnswers = look.answers();
-            isBetweenGrids = look.isSplit() && ProcessCredentials.ofProcess() == null;
+            isBetweenGrids = look.isSplit() && !now.network.identity().isMember();
         }
         known.replaceListed(look.members(), listedMillis);
         now.peerCache.store(endpointsToCache(), learned);
@@ -386,15 +385,15 @@ public final class Gossip {
     }
 
     /** Merges the sightings that another process has sent in an exchange. */
-    private void told(List<MemberSighting> sightings) {
-        boolean isNews = known.merge(sightings, now());
+    private void told(GossipServer.Message message) {
+        boolean isNews = known.merge(message, now());
         boolean replacedTrackers = replacesTrackers();
         lastExchangeMillis = now();
         ActiveState now = active;
         if (now != null && (isNews || !replacedTrackers)) {
             now.peerCache.store(endpointsToCache(), List.of());
             List<FoundMember> members = members().toList();
-            for (TrackerSearch search : searches) {
+            for (TrackerDiscovery search : searches) {
                 search.learnFrom(members, false);
                 search.membersChanged();
             }
@@ -409,11 +408,11 @@ public final class Gossip {
      * Answers a gossip request. Refreshes the member list from this process's trackers first, because the caller cannot
      * reach any.
      */
-    private List<MemberSighting> answer(List<MemberSighting> sightings) {
+    private List<MemberSighting> answer(GossipServer.Message request) {
         if (now() - listedMillis > FRESH_MILLIS) {
             searches.stream().findFirst().ifPresent(search -> search.queryMembers(TrackerClient.TIMEOUT_NANOS));
         }
-        told(sightings);
+        told(request);
         return sightings();
     }
 }

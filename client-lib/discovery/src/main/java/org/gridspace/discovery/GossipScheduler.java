@@ -16,9 +16,9 @@ import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
 
 /**
- * Contacts other members periodically while no tracker answers. Each round contacts one host, which many members
- * contact, and one member of any kind; the first rounds contact many members. Uses one thread that sleeps while a
- * tracker is available, and one thread per exchange. Thread-safe.
+ * Periodically exchanges membership lists with other members ({@link Gossip}) while no tracker answers. Each round
+ * contacts one member of any kind and one host, because hosts hear from many members. The first rounds contact many
+ * members. Uses one thread that sleeps while a tracker is available, and one thread per exchange. Thread-safe.
  */
 final class GossipScheduler implements AutoCloseable {
     private static final Logger LOG = System.getLogger(GossipScheduler.class.getName());
@@ -58,7 +58,7 @@ final class GossipScheduler implements AutoCloseable {
                 }
             }
         } catch (InterruptedException | RejectedExecutionException e) {
-            LOG.log(Level.TRACE, "Closed", e);
+            LOG.log(Level.TRACE, "Gossip with other members has stopped, because discovery was closed", e);
         }
     }
 
@@ -100,7 +100,7 @@ final class GossipScheduler implements AutoCloseable {
     private void exchange(GossipEndpoint door) {
         try {
             if (door.gridTag().isEmpty() || TrackerHints.mayCall(door.place().host(), network)) {
-                gossip.answered(door, GossipServer.call(door, gossip::sightings));
+                gossip.answered(door, GossipServer.call(door, network.identity(), gossip::sightings));
                 failing.remove(door);
             } else {
                 failing.add(door);

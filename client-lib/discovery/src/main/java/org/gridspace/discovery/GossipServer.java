@@ -16,19 +16,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.keys.GridSockets;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberServerSocket;
 import org.gridspace.keys.MemberSocket;
 import org.gridspace.keys.Sockets;
 import org.gridspace.vocabulary.HostPort;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts gossip exchanges, in which two processes send each other the members that they know. {@link #call} implements
- * the client side. In a secured grid, only members can connect. Thread-safe; uses one accepting thread and one thread
- * per connection.
+ * Accepts gossip exchanges, in which two processes send each other their lists of known members. {@link #call}
+ * implements the client side. In a secured grid, only members can connect. Thread-safe; uses one accepting thread and
+ * one thread per connection.
  */
 final class GossipServer implements AutoCloseable {
     /**
@@ -44,12 +47,20 @@ final class GossipServer implements AutoCloseable {
 
     private final ServerSocket listening;
     private final GossipEndpoint endpoint;
-    private final UnaryOperator<List<MemberSighting>> answer;
+    private final Function<Message, List<MemberSighting>> answer;
     private final Semaphore callers = new Semaphore(MAX_CONNECTIONS);
     private final ThreadFactory threads = DaemonThreads.numbered("gridspace-peers");
 
+    /**
+     * The members that another process has reported.
+     *
+     * @param sender the authenticated member that sent the message; null in a grid without credentials
+     */
+    record Message(@Nullable Member sender, List<MemberSighting> sightings) {}
+
     /** Starts listening on the local address of the network. */
-    GossipServer(GridNetwork network, String gridTag, UnaryOperator<List<MemberSighting>> answer) throws IOException {
+    GossipServer(GridNetwork network, String gridTag, Function<Message, List<MemberSighting>> answer)
+            throws IOException {
         this.listening = listen(network);
         this.endpoint = new GossipEndpoint(new HostPort(network.advertisedHost(), listening.getLocalPort()), gridTag);
         this.answer = answer;
@@ -58,9 +69,9 @@ final class GossipServer implements AutoCloseable {
 
     private static ServerSocket listen(GridNetwork network) throws IOException {
         try {
-            return MemberServerSocket.at(network.host(), network.isLoopback() ? 0 : DEFAULT_PORT);
+            return MemberServerSocket.at(network.host(), network.isLoopback() ? 0 : DEFAULT_PORT, network.identity());
         } catch (BindException e) {
-            return MemberServerSocket.at(network.host(), 0);
+            return MemberServerSocket.at(network.host(), 0, network.identity());
         }
     }
 
@@ -83,7 +94,7 @@ final class GossipServer implements AutoCloseable {
             DataInputStream in = input(socket);
             String gridTag = in.readUTF();
             if (gridTag.isEmpty() || gridTag.equals(endpoint.gridTag()) || socket instanceof MemberSocket) {
-                send(socket, endpoint.gridTag(), answer.apply(MemberSighting.read(in)));
+                send(socket, endpoint.gridTag(), answer.apply(read(socket, in)));
             }
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.DEBUG, "An incoming gossip exchange failed", e);
@@ -93,8 +104,9 @@ final class GossipServer implements AutoCloseable {
     }
 
     /** Sends the known members to an endpoint and returns the members that it replies with. */
-    static List<MemberSighting> call(GossipEndpoint endpoint, Supplier<List<MemberSighting>> known) throws IOException {
-        try (Socket socket = GridSockets.toAnyMember().createSocket()) {
+    static Message call(GossipEndpoint endpoint, Identity identity, Supplier<List<MemberSighting>> known)
+            throws IOException {
+        try (Socket socket = GridSockets.toAnyMember(identity).createSocket()) {
             closeAfterTimeout(socket);
             socket.connect(
                     new InetSocketAddress(
@@ -103,8 +115,12 @@ final class GossipServer implements AutoCloseable {
             send(socket, endpoint.gridTag(), known.get());
             DataInputStream in = input(socket);
             in.readUTF();
-            return MemberSighting.read(in);
+            return read(socket, in);
         }
+    }
+
+    private static Message read(Socket socket, DataInputStream in) throws IOException {
+        return new Message(Member.behind(socket.getInetAddress()), MemberSighting.read(in));
     }
 
     private static void send(Socket socket, String gridTag, List<MemberSighting> known) throws IOException {

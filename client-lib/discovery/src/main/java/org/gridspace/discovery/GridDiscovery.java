@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.gridspace.keys.Identity;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public final class GridDiscovery implements AutoCloseable {
             .thenComparing(space -> space.address().spaceId());
 
     private final GridNetwork network;
-    private final TrackerSearch search;
+    private final TrackerDiscovery search;
 
     /** The spaces of the last query, by ID. A space that the trackers no longer list is kept while it answers. */
     private final Map<UUID, FoundSpace> seen = new HashMap<>();
@@ -41,7 +42,7 @@ public final class GridDiscovery implements AutoCloseable {
 
     private GridDiscovery(GridNetwork network) {
         this.network = network;
-        search = new TrackerSearch(network);
+        search = new TrackerDiscovery(network);
     }
 
     /** Starts searching for the trackers of the given network and returns immediately. */
@@ -87,10 +88,10 @@ public final class GridDiscovery implements AutoCloseable {
     }
 
     /** Returns the spaces among the given members, ordered by name. */
-    static List<FoundSpace> spacesAmong(List<FoundMember> members) {
+    List<FoundSpace> spacesAmong(List<FoundMember> members) {
         return members.stream()
                 .filter(member -> member.info().kind().equals(MemberInfo.SPACE))
-                .flatMap(member -> FoundSpace.of(member.info()).stream())
+                .flatMap(member -> FoundSpace.of(member.info(), network.identity()).stream())
                 .sorted(BY_NAME)
                 .toList();
     }
@@ -186,7 +187,7 @@ public final class GridDiscovery implements AutoCloseable {
     public synchronized AutoCloseable onSpaces(Consumer<List<FoundSpace>> listener) {
         if (watch == null) {
             try {
-                watch = new SpaceWatcher(this, search, network.host());
+                watch = new SpaceWatcher(this, search, network);
             } catch (ExportException e) {
                 throw new IllegalStateException("Cannot listen for tracker events on " + network.host(), e);
             }
@@ -217,6 +218,11 @@ public final class GridDiscovery implements AutoCloseable {
     /** Returns the addresses at which trackers currently answer. */
     List<TrackerAddress> trackers() {
         return search.answering();
+    }
+
+    /** Returns the identity with which this discovery and the spaces that it finds connect. */
+    public Identity identity() {
+        return network.identity();
     }
 
     /** Returns the member that most recently answered in place of the trackers. */

@@ -43,7 +43,7 @@ public final class GridMember implements AutoCloseable {
     private static final Logger LOG = System.getLogger(GridMember.class.getName());
     private static final long CLOSE_MILLIS = 2_000;
 
-    private final TrackerSearch search;
+    private final TrackerDiscovery search;
     private final boolean ownsSearch;
     private final JoinManager join;
     private final Marks marks;
@@ -55,7 +55,7 @@ public final class GridMember implements AutoCloseable {
     private volatile String name;
 
     private GridMember(
-            TrackerSearch search,
+            TrackerDiscovery search,
             boolean ownsSearch,
             JoinManager join,
             Marks marks,
@@ -120,7 +120,7 @@ public final class GridMember implements AutoCloseable {
             Runnable listener) {
         requireSerializable(proxy);
         services.values().forEach(GridMember::requireSerializable);
-        var search = new TrackerSearch(network);
+        var search = new TrackerDiscovery(network);
         try {
             return join(search, true, info, proxy, services, marks, listener);
         } catch (RuntimeException e) {
@@ -130,13 +130,13 @@ public final class GridMember implements AutoCloseable {
     }
 
     /** Registers a member with the trackers that an existing search finds, for as long as the search is open. */
-    static GridMember join(TrackerSearch search, MemberInfo info, Object proxy) {
+    static GridMember join(TrackerDiscovery search, MemberInfo info, Object proxy) {
         requireSerializable(proxy);
         return join(search, false, info, proxy, Map.of(), Marks.none(), () -> {});
     }
 
     private static GridMember join(
-            TrackerSearch search,
+            TrackerDiscovery search,
             boolean ownsSearch,
             MemberInfo info,
             Object proxy,

@@ -8,6 +8,7 @@ import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.HostPort;
 
@@ -15,19 +16,26 @@ import org.gridspace.vocabulary.HostPort;
  * Describes the network settings of a member: the trackers that it joins, the groups that it searches, and the local
  * address to which everything it exports is bound. Immutable.
  *
- * <p>A process without credentials ({@link ProcessCredentials}) is restricted to the loopback interface: a non-loopback address,
+ * <p>An identity without credentials is restricted to the loopback interface: a non-loopback address,
  * whether local or of a tracker, is refused unless the network is declared insecure. Where a wildcard address is
  * allowed, the process listens on all interfaces and advertises the first non-loopback address, preferring IPv4.
  *
  * @param trackers the trackers to use; if empty, trackers are searched by multicast in the groups
  * @param groups the Jini groups to search by multicast, or to which a tracker belongs; {@code ""} is the public group
  * @param host the local address
- * @param insecureNetwork whether non-loopback addresses are allowed without authentication; if true, the process does
- *     not use its credentials
- * @param gossip the gossip through which members replace trackers and report additional ones
+ * @param insecureNetwork whether non-loopback addresses are allowed without authentication; if true, the identity must
+ *     not have credentials
+ * @param gossip the gossip service with which members find each other without trackers, and learn of additional
+ *     trackers
+ * @param identity the identity with which all connections in this network are opened and accepted
  */
 public record GridNetwork(
-        List<TrackerAddress> trackers, List<String> groups, String host, boolean insecureNetwork, Gossip gossip) {
+        List<TrackerAddress> trackers,
+        List<String> groups,
+        String host,
+        boolean insecureNetwork,
+        Gossip gossip,
+        Identity identity) {
     /** A list that contains only the public Jini group. */
     public static final List<String> PUBLIC_GROUP = List.of("");
 
@@ -43,7 +51,7 @@ public record GridNetwork(
     /**
      * Copies the lists and validates the addresses. An empty list of groups means the public group.
      *
-     * @throws AddressRefused if the host or a tracker is not a loopback address, the process has no credentials, and
+     * @throws AddressRefused if the host or a tracker is not a loopback address, the identity has no credentials, and
      *     the network is not declared insecure
      * @throws IllegalArgumentException if the host is not an address of this machine
      */
@@ -51,13 +59,29 @@ public record GridNetwork(
         trackers = List.copyOf(trackers);
         groups = groups.isEmpty() ? PUBLIC_GROUP : List.copyOf(groups);
         host = new HostPort(host, 0).host();
-        requireAllowed(host, insecureNetwork);
+        requireAllowed(host, insecureNetwork, identity);
         if (!insecureNetwork) {
-            trackers.forEach(tracker -> requireKeysBeyondLoopback(tracker.host()));
+            trackers.forEach(tracker -> requireKeysBeyondLoopback(tracker.host(), identity));
         }
     }
 
-    /** Creates a network that uses only its trackers, without gossip. */
+    /** Creates a network with the default credentials of the process, or without credentials if it is insecure. */
+    public GridNetwork(
+            List<TrackerAddress> trackers, List<String> groups, String host, boolean insecureNetwork, Gossip gossip) {
+        this(trackers, groups, host, insecureNetwork, gossip, ProcessCredentials.forNetwork(insecureNetwork));
+    }
+
+    /** Creates a network for the given identity that uses only its trackers, without gossip. */
+    public GridNetwork(
+            List<TrackerAddress> trackers,
+            List<String> groups,
+            String host,
+            boolean insecureNetwork,
+            Identity identity) {
+        this(trackers, groups, host, insecureNetwork, Gossip.NONE, identity);
+    }
+
+    /** Creates a network with the default credentials that uses only its trackers, without gossip. */
     public GridNetwork(List<TrackerAddress> trackers, List<String> groups, String host, boolean insecureNetwork) {
         this(trackers, groups, host, insecureNetwork, Gossip.NONE);
     }
@@ -70,9 +94,9 @@ public record GridNetwork(
      */
     public GridNetwork withPeers(List<HostPort> peers) {
         if (!insecureNetwork) {
-            peers.forEach(peer -> requireKeysBeyondLoopback(peer.host()));
+            peers.forEach(peer -> requireKeysBeyondLoopback(peer.host(), identity));
         }
-        return new GridNetwork(trackers, groups, host, insecureNetwork, Gossip.with(peers));
+        return new GridNetwork(trackers, groups, host, insecureNetwork, Gossip.with(peers), identity);
     }
 
     /**
@@ -81,16 +105,26 @@ public record GridNetwork(
      *
      * @throws AddressRefused if the address of the member may not be used
      */
-    public static GridNetwork around(HostPort peer, boolean insecureNetwork) {
-        var network = new GridNetwork(List.of(), List.of("around " + peer), LOOPBACK, insecureNetwork)
+    public static GridNetwork around(HostPort peer, boolean insecureNetwork, Identity identity) {
+        var network = new GridNetwork(List.of(), List.of("around " + peer), LOOPBACK, insecureNetwork, identity)
                 .withPeers(List.of(peer));
         network.gossip.aim(List.of(), Set.of(), List.of(peer));
         return network;
     }
 
+    /** Returns a network around a member, with the default credentials of the process. */
+    public static GridNetwork around(HostPort peer, boolean insecureNetwork) {
+        return around(peer, insecureNetwork, ProcessCredentials.forNetwork(insecureNetwork));
+    }
+
     /** Returns a network with the given trackers that uses the loopback interface and the public group. */
+    public static GridNetwork loopback(Identity identity, TrackerAddress... trackers) {
+        return new GridNetwork(List.of(trackers), PUBLIC_GROUP, LOOPBACK, false, identity);
+    }
+
+    /** Returns a loopback network with the default credentials of the process. */
     public static GridNetwork loopback(TrackerAddress... trackers) {
-        return new GridNetwork(List.of(trackers), PUBLIC_GROUP, LOOPBACK, false);
+        return loopback(ProcessCredentials.forNetwork(false), trackers);
     }
 
     /**
@@ -131,26 +165,30 @@ public record GridNetwork(
     }
 
     /**
-     * Checks that a local address may be used, for callers that do not need a complete network. If the network is
-     * declared insecure, the process stops using its credentials.
+     * Checks that a local address may be used, for callers that do not need a complete network.
      *
-     * @throws AddressRefused if the host is not a loopback address, the process has no credentials, and the network is
+     * @throws AddressRefused if the host is not a loopback address, the identity has no credentials, and the network is
      *     not declared insecure
      * @throws IllegalArgumentException if the host is not an address of this machine
      */
-    public static void requireAllowed(String host, boolean insecureNetwork) {
-        if (insecureNetwork) {
-            ProcessCredentials.disable();
-        } else {
-            requireKeysBeyondLoopback(host);
+    public static void requireAllowed(String host, boolean insecureNetwork, Identity identity) {
+        if (!insecureNetwork) {
+            requireKeysBeyondLoopback(host, identity);
+        } else if (identity.isMember()) {
+            throw new IllegalArgumentException("an insecure network cannot use the credentials of " + identity);
         }
         if (insecureNetwork || !resolve(host).isLoopbackAddress()) {
             requireOwn(host);
         }
     }
 
-    private static void requireKeysBeyondLoopback(String host) {
-        if (!isLoopback(host) && ProcessCredentials.ofProcess() == null) {
+    /** Checks that a local address may be used with the default credentials of the process. */
+    public static void requireAllowed(String host, boolean insecureNetwork) {
+        requireAllowed(host, insecureNetwork, ProcessCredentials.forNetwork(insecureNetwork));
+    }
+
+    private static void requireKeysBeyondLoopback(String host, Identity identity) {
+        if (!identity.isMember() && !isLoopback(host)) {
             resolve(host);
             throw new AddressRefused(
                     host + " is not a loopback address, and only loopback addresses are allowed without"

@@ -130,7 +130,7 @@ public final class GridSearch implements AutoCloseable {
         if (members.isEmpty()) {
             return "a tracker was found, but it did not return the list of spaces in time";
         }
-        List<FoundSpace> spaces = GridDiscovery.spacesAmong(members.get());
+        List<FoundSpace> spaces = discovery.spacesAmong(members.get());
         if (name == null) {
             return spaces.isEmpty()
                     ? "no space is registered"
@@ -189,7 +189,7 @@ public final class GridSearch implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted while waiting
      */
     public List<FoundSpace> spaces() throws InterruptedException {
-        return GridDiscovery.spacesAmong(members());
+        return discovery.spacesAmong(members());
     }
 
     /**

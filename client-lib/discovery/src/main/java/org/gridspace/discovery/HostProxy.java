@@ -4,8 +4,8 @@ import java.io.Serializable;
 import java.util.UUID;
 
 /**
- * The placeholder that a replica host or a console registers with the trackers as its service object. It has no remote
- * methods. Immutable.
+ * The placeholder object that a host of replicas or a web console registers with the trackers, because every Jini
+ * registration needs a service object. It has no remote methods. Immutable.
  *
  * @param id the ID of the host
  * @param address the {@code host:port} at which other members reach the host

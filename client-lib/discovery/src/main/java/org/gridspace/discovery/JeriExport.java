@@ -6,7 +6,9 @@ import net.jini.export.Exporter;
 import net.jini.id.Uuid;
 import net.jini.jeri.tcp.TcpServerEndpoint;
 import org.gridspace.jeri.GuardedExport;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
+import org.gridspace.keys.ProcessCredentials;
 
 /**
  * Creates exporters that make objects remotely callable over JERI on a single address. Arguments are filtered by
@@ -22,8 +24,8 @@ public final class JeriExport {
      * @param host the address to listen on; clients are given {@link GridNetwork#advertised}
      * @param callable tests whether the method with the given name may be called remotely
      */
-    public static Exporter on(String host, Predicate<String> callable) {
-        return new GuardedExport(callable, method -> new JiniFilter()).on(host, GridNetwork.advertised(host));
+    public static Exporter on(String host, Predicate<String> callable, Identity identity) {
+        return new GuardedExport(callable, method -> new JiniFilter(), identity).on(host, GridNetwork.advertised(host));
     }
 
     /**
@@ -33,11 +35,13 @@ public final class JeriExport {
      * @param takesStubs tests whether the arguments of the method with the given name may contain Java RMI stubs
      * @param members throws an exception if the given member may not call the method with the given name
      */
-    public static Exporter on(String host, Predicate<String> takesStubs, BiConsumer<Member, String> members) {
+    public static Exporter on(
+            String host, Predicate<String> takesStubs, BiConsumer<Member, String> members, Identity identity) {
         return new GuardedExport(
                         method -> true,
                         method -> takesStubs.test(method) ? JiniFilter.withStubs() : new JiniFilter(),
-                        members)
+                        members,
+                        identity)
                 .on(host, GridNetwork.advertised(host));
     }
 
@@ -48,15 +52,36 @@ public final class JeriExport {
      * @param id the object ID by which callers address the object
      * @param members throws an exception if the given member may not call the method with the given name
      */
+    public static Exporter on(
+            TcpServerEndpoint endpoint, Uuid id, BiConsumer<Member, String> members, Identity identity) {
+        return new GuardedExport(method -> true, method -> new JiniFilter(), members, identity).on(endpoint, id);
+    }
+
+    /** Like the method that takes an identity, with the default credentials of the process. */
+    public static Exporter on(String host, Predicate<String> callable) {
+        return on(host, callable, ProcessCredentials.identity());
+    }
+
+    /** Like the method that takes an identity, with the default credentials of the process. */
+    public static Exporter on(String host, Predicate<String> takesStubs, BiConsumer<Member, String> members) {
+        return on(host, takesStubs, members, ProcessCredentials.identity());
+    }
+
+    /** Like the method that takes an identity, with the default credentials of the process. */
     public static Exporter on(TcpServerEndpoint endpoint, Uuid id, BiConsumer<Member, String> members) {
-        return new GuardedExport(method -> true, method -> new JiniFilter(), members).on(endpoint, id);
+        return on(endpoint, id, members, ProcessCredentials.identity());
     }
 
     /**
      * Returns an exporter for a listener that only needs to know that the given method was called. The arguments are
      * never deserialized, and the listener receives null for each of them.
      */
+    public static Exporter forNudges(String host, String method, Identity identity) {
+        return new GuardedExport(method::equals, null, identity).on(host, GridNetwork.advertised(host));
+    }
+
+    /** Like the method that takes an identity, with the default credentials of the process. */
     public static Exporter forNudges(String host, String method) {
-        return new GuardedExport(method::equals, null).on(host, GridNetwork.advertised(host));
+        return forNudges(host, method, ProcessCredentials.identity());
     }
 }

@@ -10,10 +10,12 @@ import net.jini.jeri.BasicObjectEndpoint;
 import net.jini.jeri.tcp.TcpEndpoint;
 import org.gridspace.jeri.BoundServerSocketFactory;
 import org.gridspace.keys.GridSockets;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
 
 /**
- * Converts between the stub of an object exported by {@link JeriExport} and a text reference. This allows a member to
- * be called without deserializing anything that it has registered. Stateless.
+ * Converts between the stub of an object exported by {@link JeriExport} and a text reference. With the reference, a
+ * client can call a member without deserializing anything that the member has registered. Stateless.
  */
 public final class JeriReference {
     private JeriReference() {}
@@ -48,7 +50,7 @@ public final class JeriReference {
      *
      * @throws IllegalArgumentException if the text does not have the form {@code HOST:PORT/ID}
      */
-    public static <T extends Remote> T to(String text, Class<T> type) {
+    public static <T extends Remote> T to(String text, Class<T> type, Identity identity) {
         int slash = text.indexOf('/');
         if (slash < 0) {
             throw new IllegalArgumentException("'" + text + "' does not have the form HOST:PORT/ID");
@@ -56,10 +58,39 @@ public final class JeriReference {
         TrackerAddress place = TrackerAddress.parse(text.substring(0, slash));
         Uuid id = UuidFactory.create(text.substring(slash + 1));
         var endpoint = new BasicObjectEndpoint(
-                TcpEndpoint.getInstance(place.host(), place.port(), BoundServerSocketFactory.serverClientSockets()),
+                TcpEndpoint.getInstance(
+                        place.host(), place.port(), BoundServerSocketFactory.serverClientSockets(identity)),
                 id,
                 false);
         InvocationHandler handler = new GuardedCalls(endpoint);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    /** Like the method that takes an identity, with the default credentials of the process. */
+    public static <T extends Remote> T to(String text, Class<T> type) {
+        return to(text, type, ProcessCredentials.identity());
+    }
+
+    /**
+     * Returns a stub for the same object that connects with the given identity. A stub that does not connect to a grid
+     * member is returned unchanged.
+     */
+    @SuppressWarnings("NullAway") // River accepts null to mean "no constraints"
+    public static <T extends Remote> T as(Identity identity, T stub, Class<T> type) {
+        if (!isForMembers(stub)) {
+            return stub;
+        }
+        var handler = (BasicInvocationHandler) Proxy.getInvocationHandler(stub);
+        BasicObjectEndpoint object = object(stub);
+        var place = (TcpEndpoint) object.getEndpoint();
+        var endpoint = new BasicObjectEndpoint(
+                TcpEndpoint.getInstance(
+                        place.getHost(), place.getPort(), ((GridSockets) place.getSocketFactory()).as(identity)),
+                object.getObjectIdentifier(),
+                object.getEnableDGC());
+        var bound = new BasicInvocationHandler(
+                new BasicInvocationHandler(endpoint, handler.getServerConstraints()), handler.getClientConstraints());
+        return type.cast(Proxy.newProxyInstance(
+                stub.getClass().getClassLoader(), stub.getClass().getInterfaces(), bound));
     }
 }

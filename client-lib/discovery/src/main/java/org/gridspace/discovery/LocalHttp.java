@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.ProcessCredentials;
@@ -46,6 +47,7 @@ public final class LocalHttp implements AutoCloseable {
     private final HttpServer server;
     private final ThreadPoolExecutor pool;
     private final URI uri;
+    private final Identity identity;
     private final Map<String, Page> pages = new ConcurrentHashMap<>();
 
     /** A page that the server can serve. */
@@ -72,7 +74,8 @@ public final class LocalHttp implements AutoCloseable {
         }
     }
 
-    private LocalHttp(HttpServer server, String host) {
+    private LocalHttp(HttpServer server, String host, Identity identity) {
+        this.identity = identity;
         this.server = server;
         String shown = GridNetwork.advertised(host);
         uri = URI.create((server instanceof HttpsServer ? "https://" : "http://")
@@ -114,9 +117,9 @@ public final class LocalHttp implements AutoCloseable {
      * @param port the port to listen on, or 0 for any free port
      * @throws BindException if the port is in use; the message names the host and the port
      */
-    public static LocalHttp start(String host, int port) throws IOException {
+    public static LocalHttp start(String host, int port, Identity identity) throws IOException {
         try {
-            LocalHttp http = new LocalHttp(server(new InetSocketAddress(host, port)), host);
+            LocalHttp http = new LocalHttp(server(new InetSocketAddress(host, port), identity), host, identity);
             startFromDaemonThread(http.server);
             return http;
         } catch (BindException e) {
@@ -124,9 +127,14 @@ public final class LocalHttp implements AutoCloseable {
         }
     }
 
-    /** Creates an HTTPS server if the process has credentials, and otherwise a plain HTTP server. */
-    private static HttpServer server(InetSocketAddress place) throws IOException {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+    /** Starts a server with the default credentials of the process. */
+    public static LocalHttp start(String host, int port) throws IOException {
+        return start(host, port, ProcessCredentials.identity());
+    }
+
+    /** Creates an HTTPS server if the identity has credentials, and otherwise a plain HTTP server. */
+    private static HttpServer server(InetSocketAddress place, Identity identity) throws IOException {
+        MemberCredentials keys = identity.credentials();
         if (keys == null) {
             return HttpServer.create(place, 0);
         }
@@ -141,10 +149,10 @@ public final class LocalHttp implements AutoCloseable {
     }
 
     /** Returns the reason why the client is rejected, or null if it is admitted. */
-    private static @Nullable String refusal(HttpExchange exchange) {
+    private @Nullable String refusal(HttpExchange exchange) {
         try {
             if (exchange instanceof HttpsExchange secure) {
-                MemberCredentials keys = Objects.requireNonNull(ProcessCredentials.ofProcess());
+                MemberCredentials keys = Objects.requireNonNull(identity.credentials());
                 keys.refresh();
                 keys.admit(secure.getSSLSession());
             }
@@ -169,7 +177,7 @@ public final class LocalHttp implements AutoCloseable {
 
     /**
      * Returns the base URI {@code http://host:port}, without a trailing slash. The scheme is {@code https} if the
-     * process has credentials.
+     * server has credentials.
      */
     public URI uri() {
         return uri;

@@ -14,8 +14,8 @@ import net.jini.lookup.entry.Name;
  * Stores the attributes that administrators have added to a member's registration. The attributes may be of any class
  * and are never deserialized. Thread-safe.
  *
- * <p>The attributes are persisted for the member's next process. When a new host becomes the leader of a space, the
- * registration of the previous leader still exists, and the new leader takes over its attributes.
+ * <p>The attributes are persisted, so they survive a restart of the member. When a new host becomes the leader of a
+ * space, the registration of the previous leader still exists, and the new leader takes over its attributes.
  */
 public final class Marks {
     private static final Logger LOG = System.getLogger(Marks.class.getName());

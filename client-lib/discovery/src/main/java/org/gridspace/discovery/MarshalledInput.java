@@ -11,8 +11,10 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Set;
 import net.jini.core.lookup.ServiceRegistrar;
-import net.jini.io.MarshalInputStream;
 import net.jini.io.context.IntegrityEnforcement;
+import net.jini.jeri.BasicInvocationHandler;
+import org.gridspace.jeri.IdentityInputStream;
+import org.gridspace.keys.Identity;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,28 +56,34 @@ final class MarshalledInput extends ObjectInputStream {
         if (readObject() instanceof Marshalled marshalled && marshalled.objBytes != null) {
             return marshalled.objBytes;
         }
-        throw new InvalidObjectException("expected a marshalled object");
+        throw new InvalidObjectException("invalid discovery response: expected a marshalled object");
     }
 
     /** Deserializes the proxy of a lookup service, using only local classes that {@link JiniFilter} allows. */
-    static ServiceRegistrar registrar(byte[] marshalled) throws IOException, ClassNotFoundException {
-        try (ObjectInputStream in = new ProxyInput(marshalled)) {
+    static ServiceRegistrar registrar(byte[] marshalled, Identity identity) throws IOException, ClassNotFoundException {
+        try (ObjectInputStream in = new ProxyInput(marshalled, identity)) {
             if (in.readObject() instanceof ServiceRegistrar registrar) {
                 return registrar;
             }
-            throw new InvalidObjectException("expected the proxy of a lookup service");
+            throw new InvalidObjectException("invalid discovery response: expected the proxy of a lookup service");
         }
     }
 
-    private static final class ProxyInput extends MarshalInputStream {
-        ProxyInput(byte[] marshalled) throws IOException {
+    private static final class ProxyInput extends IdentityInputStream {
+        ProxyInput(byte[] marshalled, Identity identity) throws IOException {
             super(
                     new ByteArrayInputStream(marshalled),
                     MarshalledInput.class.getClassLoader(),
-                    false,
-                    null,
-                    List.of((IntegrityEnforcement) () -> false));
+                    List.of((IntegrityEnforcement) () -> false),
+                    identity);
             setObjectInputFilter(new JiniFilter());
+        }
+
+        @Override
+        protected Object resolveObject(Object read) throws IOException {
+            return read instanceof BasicInvocationHandler handler
+                    ? new TrackerInvocationHandler(handler, handler.getClientConstraints(), identity())
+                    : super.resolveObject(read);
         }
 
         /** Returns null, because the annotations are stored separately and no classes are downloaded. */

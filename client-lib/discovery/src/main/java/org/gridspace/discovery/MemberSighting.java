@@ -28,10 +28,7 @@ record MemberSighting(FoundMember member, int ageMillis, boolean isOwn) {
     static void write(List<MemberSighting> all, DataOutput out) throws IOException {
         int left = MAX_TOTAL_CHARS;
         for (MemberSighting sighting : all.subList(0, Math.min(MAX_MEMBERS, all.size()))) {
-            Peer peer = sighting.member.peer();
-            List<String> texts = Stream.of(peer.kind, peer.name, peer.id, peer.address, peer.since, peer.attributes)
-                    .map(String::valueOf)
-                    .toList();
+            List<String> texts = texts(sighting.member);
             int chars = chars(texts);
             if (chars <= Math.min(MAX_CHARS_PER_MEMBER, left)) {
                 left -= chars;
@@ -65,6 +62,18 @@ record MemberSighting(FoundMember member, int ageMillis, boolean isOwn) {
             FoundMember.of(texts).ifPresent(member -> all.add(new MemberSighting(member, age, isOwn)));
         }
         return all;
+    }
+
+    /** Returns whether the description of a member is small enough to be sent. */
+    static boolean isWithinSizeLimit(FoundMember member) {
+        return chars(texts(member)) <= MAX_CHARS_PER_MEMBER;
+    }
+
+    private static List<String> texts(FoundMember member) {
+        Peer peer = member.peer();
+        return Stream.of(peer.kind, peer.name, peer.id, peer.address, peer.since, peer.attributes)
+                .map(String::valueOf)
+                .toList();
     }
 
     private static int chars(Collection<String> texts) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.gridspace.keys.Member;
 
 /**
  * Records the grid members that this process knows from trackers and gossip. Only a member itself or a tracker resets
@@ -41,6 +42,17 @@ final class MembershipTable {
     synchronized void replaceListed(List<FoundMember> members, long nowMillis) {
         others.values().removeIf(known -> !known.isFirstHand);
         members.forEach(member -> keep(new Known(member, nowMillis, false)));
+    }
+
+    /** Like {@link #merge(List, long)}, but accepts from a lender only the lender's own workers. */
+    synchronized boolean merge(GossipServer.Message message, long nowMillis) {
+        removeExpired(nowMillis);
+        Member sender = message.sender();
+        if (sender == null || !sender.isLender()) {
+            return merge(message.sightings(), nowMillis);
+        }
+        Stream<FoundMember> known = others.values().stream().map(Known::member);
+        return merge(LenderRules.accepted(sender, message.sightings(), known), nowMillis);
     }
 
     /** Merges the sightings from another process. Returns whether a member is new or has changed its address. */

@@ -24,7 +24,6 @@ import net.jini.core.constraint.InvocationConstraints;
 import net.jini.core.lookup.ServiceID;
 import net.jini.discovery.Constants;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.river.multicast.GroupSocket;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +70,8 @@ final class MulticastSearch implements AutoCloseable {
         InetAddress own = InetAddress.getByName(network.host());
         NetworkInterface nic = NetworkInterface.getByInetAddress(InetAddress.getByName(network.advertisedHost()));
         if (nic == null) {
-            throw new IOException("no network interface has this address");
+            throw new IOException(
+                    "no network interface of this machine has the address chosen for multicast discovery");
         }
         announcements = new GroupSocket(Constants.discoveryPort);
         requests = new GroupSocket();
@@ -114,7 +114,7 @@ final class MulticastSearch implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "Cannot send a multicast request", e);
+            LOG.log(Level.DEBUG, "Cannot send a multicast request to find trackers", e);
         }
     }
 
@@ -127,7 +127,7 @@ final class MulticastSearch implements AutoCloseable {
                 MulticastAnnouncement announcement = read(packet);
                 accept(announcement.getHost(), announcement.getPort(), announcement.getGroups());
             } catch (IOException | RuntimeException e) {
-                LOG.log(Level.DEBUG, "Cannot read a multicast announcement", e);
+                LOG.log(Level.DEBUG, "Ignoring a tracker's multicast announcement that cannot be read", e);
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
@@ -143,11 +143,11 @@ final class MulticastSearch implements AutoCloseable {
     private void accept() {
         while (!answers.isClosed()) {
             try (Socket socket = answers.accept()) {
-                UnicastDiscovery.Response answer =
-                        UnicastDiscovery.ask(socket, UnicastDiscovery.VERSION_2, UnicastDiscovery.READ_MILLIS);
+                UnicastDiscovery.Response answer = UnicastDiscovery.ask(
+                        socket, network.identity(), UnicastDiscovery.VERSION_2, UnicastDiscovery.READ_MILLIS);
                 accept(answer.tracker().host(), answer.tracker().port(), answer.groups());
             } catch (IOException | RuntimeException e) {
-                LOG.log(Level.DEBUG, "Cannot read a response to a multicast request", e);
+                LOG.log(Level.DEBUG, "Cannot read a tracker's response to a multicast request", e);
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
@@ -156,7 +156,7 @@ final class MulticastSearch implements AutoCloseable {
     /** Reports a tracker if its address is allowed and it belongs to one of the wanted groups. */
     private void accept(String host, int port, String[] theirs) throws IOException {
         boolean reachable = network.insecureNetwork()
-                || ProcessCredentials.ofProcess() != null
+                || network.identity().isMember()
                 || InetAddress.getByName(host).isLoopbackAddress();
         if (reachable && (groups == null || Arrays.stream(theirs).anyMatch(groups::contains))) {
             onTracker.accept(new TrackerAddress(host, port));

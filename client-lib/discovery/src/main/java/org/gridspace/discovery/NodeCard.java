@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The descriptor that a running node writes to a file, so that programs on the same machine can join its grid.
  * Immutable.
  *
- * @param trackers the trackers that the node was configured with and those that answer it
+ * @param trackers the trackers that the node was configured with and any others that respond to the node
  * @param groups the node's Jini groups
  * @param peer the node's gossip address, which is used if no tracker answers; null if it has none
  * @param space the name of the node's own space; empty if it has none

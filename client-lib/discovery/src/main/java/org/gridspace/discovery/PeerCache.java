@@ -23,13 +23,12 @@ import java.util.stream.Stream;
 import org.gridspace.disk.PrivateFiles;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the gossip endpoints and additional trackers of a grid on disk for the user's later processes. There is one
- * file for each specified tracker or searched group. If the files cannot be written, nothing is cached. Thread-safe; if
- * several processes write at the same time, the last write wins.
+ * Caches the gossip endpoints and additional trackers of a grid on disk, so that the user's later processes can find
+ * the grid. There is one file for each specified tracker or searched group. If the files cannot be written, nothing is
+ * cached. Thread-safe; if several processes write at the same time, the last write wins.
  */
 final class PeerCache {
     /** Maximum number of lines in one file. */
@@ -52,7 +51,7 @@ final class PeerCache {
                 : network.trackers().stream()
                         .map(tracker ->
                                 tracker.toString().toLowerCase(Locale.ROOT).replace("localhost:", "127.0.0.1:"));
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys = network.identity().credentials();
         String authority = keys == null
                 ? ""
                 : HexFormat.of().formatHex(keys.authority().getPublicKey().getEncoded());

@@ -31,7 +31,7 @@ final class RegistrationAdmin implements AttributeAdmin {
     private final Marks marks;
     private final TrackerChoice trackers;
 
-    RegistrationAdmin(JoinManager join, Marks marks, TrackerSearch search) {
+    RegistrationAdmin(JoinManager join, Marks marks, TrackerDiscovery search) {
         this.join = join;
         this.marks = marks;
         this.trackers = new TrackerChoice(search);
@@ -103,7 +103,7 @@ final class RegistrationAdmin implements AttributeAdmin {
             }
             return forms;
         } catch (IOException e) {
-            throw new UnmarshalException("cannot deserialize the attributes", e);
+            throw new UnmarshalException("cannot deserialize the lookup attributes that the administrator sent", e);
         }
     }
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import net.jini.core.lookup.ServiceRegistrar;
 
 /**
- * Reads the members that a lookup service lists, as text and without deserializing anything that they have registered.
- * Stateless.
+ * Lists the grid members that are registered with a lookup service. It reads their descriptions as text, and
+ * deserializes nothing that they have registered. Stateless.
  */
 public final class Registrations {
     /** The display order of members: by kind, name and ID. */

@@ -41,7 +41,7 @@ final class SpaceWatcher implements DiscoveryListener, RemoteEventListener, Auto
             | ServiceRegistrar.TRANSITION_MATCH_MATCH;
 
     private final GridDiscovery discovery;
-    private final TrackerSearch search;
+    private final TrackerDiscovery search;
     private final Exporter exporter;
     private final RemoteEventListener stub;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -64,10 +64,10 @@ final class SpaceWatcher implements DiscoveryListener, RemoteEventListener, Auto
         }
     }
 
-    SpaceWatcher(GridDiscovery discovery, TrackerSearch search, String host) throws ExportException {
+    SpaceWatcher(GridDiscovery discovery, TrackerDiscovery search, GridNetwork network) throws ExportException {
         this.discovery = discovery;
         this.search = search;
-        exporter = JeriExport.forNudges(host, "notify");
+        exporter = JeriExport.forNudges(network.host(), "notify", network.identity());
         stub = (RemoteEventListener) exporter.export(this);
         search.addDiscoveryListener(this);
         search.onMembers(this::wakeUp);
@@ -111,7 +111,7 @@ final class SpaceWatcher implements DiscoveryListener, RemoteEventListener, Auto
                 }
             }
         } catch (InterruptedException | RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "Ends", e);
+            LOG.log(Level.DEBUG, "No longer watching for changes of spaces, because discovery was closed", e);
         }
     }
 

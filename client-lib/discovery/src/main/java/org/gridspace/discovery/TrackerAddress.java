@@ -2,6 +2,7 @@ package org.gridspace.discovery;
 
 import java.io.IOException;
 import java.util.List;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.HostPort;
@@ -40,15 +41,20 @@ public record TrackerAddress(String host, int port) {
     }
 
     /**
-     * Returns the tracker at which this process's member joined the grid, as recorded with its credentials. Returns an
-     * empty list if the process has no credentials or no tracker is recorded.
+     * Returns the tracker at which a member joined the grid, as recorded with its credentials. Returns an
+     * empty list if the identity has no credentials or no tracker is recorded.
      */
-    public static List<TrackerAddress> ofKeys() throws IOException {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+    public static List<TrackerAddress> ofKeys(Identity identity) throws IOException {
+        MemberCredentials keys = identity.credentials();
         return keys == null
                 ? List.of()
                 : keys.folder().tracker().map(at -> new TrackerAddress(at.host(), at.port())).stream()
                         .toList();
+    }
+
+    /** Returns the tracker that is recorded with the default credentials of the process. */
+    public static List<TrackerAddress> ofKeys() throws IOException {
+        return ofKeys(ProcessCredentials.identity());
     }
 
     /** Returns {@code host:port}, in the form that {@link #parse} accepts. */

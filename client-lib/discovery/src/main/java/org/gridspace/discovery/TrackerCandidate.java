@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.gridspace.keys.TrackerConnection;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the state of one address at which a tracker is expected. Guarded by the owning {@link TrackerSearch}. */
+/** Holds the state of one address at which a tracker is expected. Guarded by the owning {@link TrackerDiscovery}. */
 final class TrackerCandidate {
     final TrackerAddress address;
     boolean given;

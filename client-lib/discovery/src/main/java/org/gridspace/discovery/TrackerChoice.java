@@ -11,6 +11,8 @@ import net.jini.discovery.DiscoveryGroupManagement;
 import net.jini.discovery.DiscoveryListener;
 import net.jini.discovery.DiscoveryLocatorManagement;
 import net.jini.discovery.DiscoveryManagement;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +21,21 @@ import org.jspecify.annotations.Nullable;
  * while all groups are selected, and array elements must not be null. Thread-safe.
  */
 public final class TrackerChoice implements DiscoveryManagement, DiscoveryGroupManagement, DiscoveryLocatorManagement {
-    private final TrackerSearch search;
+    private final TrackerDiscovery search;
 
-    TrackerChoice(TrackerSearch search) {
+    TrackerChoice(TrackerDiscovery search) {
         this.search = search;
     }
 
     /** Returns an instance without any trackers or groups. No sockets are opened until some are added. */
+    public static TrackerChoice none(String host, boolean insecureNetwork, Identity identity) {
+        var network = new GridNetwork(List.of(), List.of(), host, insecureNetwork, identity);
+        return new TrackerChoice(new TrackerDiscovery(network, Set.of()));
+    }
+
+    /** Returns a choice without trackers that uses the default credentials of the process. */
     public static TrackerChoice none(String host, boolean insecureNetwork) {
-        var network = new GridNetwork(List.of(), List.of(), host, insecureNetwork);
-        return new TrackerChoice(new TrackerSearch(network, Set.of()));
+        return none(host, insecureNetwork, ProcessCredentials.forNetwork(insecureNetwork));
     }
 
     @Override
@@ -84,7 +91,8 @@ public final class TrackerChoice implements DiscoveryManagement, DiscoveryGroupM
     private Set<String> definiteGroups() {
         Set<String> groups = search.groups();
         if (groups == null) {
-            throw new UnsupportedOperationException("cannot add or remove groups while all groups are selected");
+            throw new UnsupportedOperationException(
+                    "cannot add or remove discovery groups while all groups are selected; set an explicit list of groups first");
         }
         return new LinkedHashSet<>(groups);
     }

@@ -10,11 +10,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gridspace.keys.ProcessCredentials;
 
 /**
- * Extracts tracker addresses from the registrations of members, and decides whether such second-hand addresses may be
- * contacted. Stateless.
+ * Extracts tracker addresses from the registrations of members, and decides whether a tracker that is known only from
+ * another member may be contacted. Stateless.
  */
 final class TrackerHints {
     /** The name of the attribute that lists the trackers a member was configured with, separated by commas. */
@@ -81,7 +80,7 @@ final class TrackerHints {
      */
     static boolean mayCall(String host, GridNetwork network) {
         try {
-            return ProcessCredentials.ofProcess() != null
+            return network.identity().isMember()
                     || (InetAddress.getByName(host).isLoopbackAddress()
                             ? network.areTrackersHere()
                             : network.insecureNetwork());

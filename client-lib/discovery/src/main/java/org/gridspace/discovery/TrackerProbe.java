@@ -6,16 +6,17 @@ import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.gridspace.common.Backoff;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.keys.TrackerConnection;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Probes one tracker once by unicast discovery, and determines the protocol version and timeout for the next probe.
- * Confined to one thread; the constructor and {@link #updateCandidate} are called under the lock of the search.
+ * Confined to one thread; the constructor and {@link #updateCandidate} are called under the lock of the
+ * {@link TrackerDiscovery}.
  */
 final class TrackerProbe {
     /**
@@ -27,6 +28,7 @@ final class TrackerProbe {
     private static final Backoff READ_TIMEOUT_MILLIS = new Backoff(UnicastDiscovery.READ_MILLIS, 24_000);
 
     private final TrackerCandidate candidate;
+    private final Identity identity;
     private final boolean isGiven;
     private final UnicastDiscovery.@Nullable DiscoveredTracker before;
     private int version;
@@ -40,7 +42,8 @@ final class TrackerProbe {
      *
      * @param useLongerTimeout whether to use the candidate's increased read timeout, because no other tracker answers
      */
-    TrackerProbe(TrackerCandidate candidate, boolean useLongerTimeout) {
+    TrackerProbe(TrackerCandidate candidate, Identity identity, boolean useLongerTimeout) {
+        this.identity = identity;
         this.candidate = candidate;
         isGiven = candidate.given;
         before = candidate.answer;
@@ -54,7 +57,7 @@ final class TrackerProbe {
      * @param connected runs when the connection is accepted, unless the tracker has rejected this process before
      */
     void ask(Runnable connected) {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys = identity.credentials();
         var place = new HostPort(candidate.address.host(), candidate.address.port());
         long now = System.nanoTime();
         TrackerConnection line = candidate.line;
@@ -78,11 +81,11 @@ final class TrackerProbe {
     }
 
     private void discoverFully(Runnable connected) {
-        try (Socket socket = UnicastDiscovery.connect(candidate.address)) {
+        try (Socket socket = UnicastDiscovery.connect(candidate.address, identity)) {
             if (candidate.refusal == null) {
                 connected.run();
             }
-            answer = UnicastDiscovery.ask(socket, version, readMillis).found(before);
+            answer = UnicastDiscovery.ask(socket, identity, version, readMillis).found(before, identity);
             readMillis = UnicastDiscovery.READ_MILLIS;
             candidate.refusal = null;
         } catch (NotAdmitted | SSLException e) {

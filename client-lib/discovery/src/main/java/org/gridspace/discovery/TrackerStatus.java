@@ -3,8 +3,8 @@ package org.gridspace.discovery;
 import java.time.Duration;
 
 /**
- * The last observed status of a tracker, or the best status of all trackers. Callers wait longer for a status that is
- * declared later.
+ * The last observed status of a tracker, or the best status of all trackers. The constants are ordered from worst to
+ * best, and callers wait longer for a tracker with a better status.
  */
 enum TrackerStatus {
     /** The tracker has rejected this process, or this process does not trust the tracker. */

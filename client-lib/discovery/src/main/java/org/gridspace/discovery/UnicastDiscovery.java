@@ -12,11 +12,11 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import net.jini.core.lookup.ServiceRegistrar;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.MemberSocket;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.PlaintextRejection;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -54,12 +54,12 @@ final class UnicastDiscovery {
      */
     record Response(TrackerAddress tracker, String[] groups, ByteBuffer proxy) {
         /** Returns the tracker with its proxy. The proxy is deserialized only if it differs from the previous one. */
-        DiscoveredTracker found(@Nullable DiscoveredTracker before) throws IOException {
+        DiscoveredTracker found(@Nullable DiscoveredTracker before, Identity identity) throws IOException {
             if (before != null && before.answer.proxy.equals(proxy)) {
                 return new DiscoveredTracker(this, before.registrar);
             }
             try {
-                return new DiscoveredTracker(this, MarshalledInput.registrar(proxy.array()));
+                return new DiscoveredTracker(this, MarshalledInput.registrar(proxy.array(), identity));
             } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
                 throw new IOException("Cannot deserialize the proxy of the lookup service: " + e, e);
             }
@@ -96,8 +96,8 @@ final class UnicastDiscovery {
      *
      * @throws ConnectFailedException if nothing listens at the address or it is unreachable
      */
-    static Socket connect(TrackerAddress tracker) throws ConnectFailedException {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+    static Socket connect(TrackerAddress tracker, Identity identity) throws ConnectFailedException {
+        MemberCredentials keys = identity.credentials();
         if (keys != null) {
             keys.renewal().renewIfDue(new HostPort(tracker.host(), tracker.port()));
         }
@@ -123,11 +123,11 @@ final class UnicastDiscovery {
      * @throws SocketTimeoutException if no data arrives for {@code readMillis}, or the response is incomplete after
      *     twice that time
      */
-    static Response ask(Socket socket, int version, int readMillis) throws IOException {
+    static Response ask(Socket socket, Identity identity, int version, int readMillis) throws IOException {
         socket.setSoTimeout(readMillis);
         socket.setTcpNoDelay(true);
         if (socket instanceof MemberSocket member) {
-            member.enter(Objects.requireNonNull(ProcessCredentials.ofProcess()), readMillis);
+            member.enter(Objects.requireNonNull(identity.credentials()), readMillis);
         }
         var in = new DataInputStream(
                 new BufferedInputStream(new BoundedInput(socket.getInputStream(), 2L * readMillis)));

@@ -7,7 +7,7 @@ import org.gridspace.common.DurationParser;
 
 /**
  * Specifies how long to wait for a tracker or a space. A service that shows signs of life gets the longest limit,
- * because a busy machine may answer slowly; a service that is clearly absent is given up sooner. Each limit is measured
+ * because a busy machine may answer slowly; a service that is clearly absent gets a shorter one. Each limit is measured
  * from the time at which the first request is sent. Immutable.
  *
  * @param longest the limit for a service that has shown a sign of life

@@ -13,11 +13,18 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
+import org.gridspace.keys.ServiceIds;
 import org.junit.jupiter.api.Test;
 
 class MembershipTableTest {
+    private static final Member HOST = new Member("lab", "box", Set.of(Role.HOST), "box");
+    private static final Member LENDER = new Member("lab", "lent", Set.of(Role.LENDER), "lent");
+
     private final FoundMember worker = member("w", Map.of());
 
     private static FoundMember member(String name, Map<String, String> attributes) {
@@ -39,6 +46,43 @@ class MembershipTableTest {
 
         assertThat(one.sightings(30_000)).isEmpty();
         assertThat(other.sightings(30_000 + ahead)).isEmpty();
+    }
+
+    private static MemberSighting sighting(String kind, UUID id, String address) {
+        return new MemberSighting(
+                new FoundMember(new MemberInfo(kind, "render", id, address, Map.of()), Instant.EPOCH), 0, true);
+    }
+
+    @Test
+    void merge_fromALender_acceptsOnlyItsOwnWorkers() {
+        var table = new MembershipTable();
+        MemberSighting space = sighting(MemberInfo.SPACE, UUID.randomUUID(), "host:1");
+        MemberSighting othersWorker = sighting(MemberInfo.WORKER, ServiceIds.newId(HOST), "host:2");
+        MemberSighting ownWorker = sighting(MemberInfo.WORKER, ServiceIds.newId(LENDER), "lent:1");
+        table.merge(new GossipServer.Message(HOST, List.of(space, othersWorker)), 0);
+
+        List<MemberSighting> claims = List.of(
+                ownWorker,
+                sighting(MemberInfo.SPACE, ServiceIds.newId(LENDER), "lent:2"),
+                sighting(MemberInfo.SPACE, space.member().info().id(), "lent:3"),
+                sighting(MemberInfo.WORKER, space.member().info().id(), "lent:4"),
+                sighting(MemberInfo.WORKER, othersWorker.member().info().id(), "lent:5"));
+        table.merge(new GossipServer.Message(LENDER, claims), 1);
+
+        assertThat(table.sightings(1))
+                .extracting(MemberSighting::member)
+                .containsExactlyInAnyOrder(space.member(), othersWorker.member(), ownWorker.member());
+    }
+
+    @Test
+    void merge_manyMessagesFromALender_cannotFillTheTable() {
+        var table = new MembershipTable();
+        for (int i = 0; i < 2 * LenderRules.MAX_WORKERS; i++) {
+            MemberSighting another = sighting(MemberInfo.WORKER, ServiceIds.newId(LENDER), "lent:" + i);
+            table.merge(new GossipServer.Message(LENDER, List.of(another)), 0);
+        }
+
+        assertThat(table.sightings(0)).hasSize(LenderRules.MAX_WORKERS);
     }
 
     @Test

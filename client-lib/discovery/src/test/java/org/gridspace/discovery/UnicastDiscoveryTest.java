@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import net.jini.core.constraint.InvocationConstraints;
 import net.jini.core.lookup.ServiceRegistrar;
 import net.jini.io.MarshalledInstance;
+import org.gridspace.keys.Identity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,9 +68,9 @@ class UnicastDiscoveryTest {
                 throw new IllegalStateException(e);
             }
         });
-        try (Socket socket =
-                UnicastDiscovery.connect(new TrackerAddress(GridNetwork.LOOPBACK, listening.getLocalPort()))) {
-            return UnicastDiscovery.ask(socket, version, PATIENCE_MILLIS);
+        try (Socket socket = UnicastDiscovery.connect(
+                new TrackerAddress(GridNetwork.LOOPBACK, listening.getLocalPort()), Identity.ANONYMOUS)) {
+            return UnicastDiscovery.ask(socket, Identity.ANONYMOUS, version, PATIENCE_MILLIS);
         } finally {
             served.handle((done, problem) -> null).join();
         }
@@ -91,7 +92,7 @@ class UnicastDiscoveryTest {
         UnicastDiscovery.Response answer = ask(version, lookupService(registrar(new Handler("found"))));
 
         assertThat(answer.groups()).containsExactly("a", "b");
-        assertThat(answer.found(null).registrar()).hasToString("found");
+        assertThat(answer.found(null, Identity.ANONYMOUS).registrar()).hasToString("found");
         assertThat(answer.tracker())
                 .isEqualTo(
                         version == 1
@@ -102,14 +103,14 @@ class UnicastDiscoveryTest {
     @Test
     void found_sameProcessAsBefore_keepsItsProxy() throws Exception {
         Side same = lookupService(registrar(new Handler("same")));
-        UnicastDiscovery.DiscoveredTracker before = ask(2, same).found(null);
+        UnicastDiscovery.DiscoveredTracker before = ask(2, same).found(null, Identity.ANONYMOUS);
 
-        UnicastDiscovery.DiscoveredTracker again = ask(1, same).found(before);
+        UnicastDiscovery.DiscoveredTracker again = ask(1, same).found(before, Identity.ANONYMOUS);
         assertThat(again.registrar()).isSameAs(before.registrar());
         assertThat(again.isSame(before)).isTrue();
 
         UnicastDiscovery.DiscoveredTracker other =
-                ask(2, lookupService(registrar(new Handler("other")))).found(before);
+                ask(2, lookupService(registrar(new Handler("other")))).found(before, Identity.ANONYMOUS);
         assertThat(other.isSame(before)).isFalse();
     }
 
@@ -137,7 +138,7 @@ class UnicastDiscoveryTest {
             head(out, 0);
             new ObjectOutputStream(out).writeObject(new MarshalledInstance(stranger));
         });
-        assertThatThrownBy(() -> answer.found(null)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> answer.found(null, Identity.ANONYMOUS)).isInstanceOf(IOException.class);
     }
 
     private static void head(DataOutputStream out, int groups) throws IOException {

@@ -2,25 +2,30 @@ package org.gridspace.grid;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.gridspace.code.BlobStore;
+import org.gridspace.code.CountedBlob;
+import org.gridspace.code.LargeValueRegistry;
 import org.gridspace.code.SharedValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the values captured by one task that are too large to be sent in the task entry. They stay on the space's
+ * Stores those captured values of one task that are too large to be sent in the task entry. They stay on the space's
  * hosts until the task has finished. Thread-safe.
  */
 final class CapturedValueStore implements BlobStore {
     private final JobInputStore inputs;
+    private final LargeValueRegistry large;
     private final @Nullable SharedValues shared;
-    private final List<JobInputStore.StoredValue> storedValues = new ArrayList<>(); // guarded by this
+    private final List<CountedBlob> storedValues = new ArrayList<>(); // guarded by this
 
     /**
      * Creates an empty store.
      *
      * @param shared the values that the job's tasks share, or null if there are none
      */
-    CapturedValueStore(JobInputStore inputs, @Nullable SharedValues shared) {
+    CapturedValueStore(JobInputStore inputs, LargeValueRegistry large, @Nullable SharedValues shared) {
+        this.large = large;
         this.inputs = inputs;
         this.shared = shared;
     }
@@ -32,24 +37,32 @@ final class CapturedValueStore implements BlobStore {
 
     @Override
     public @Nullable String store(Content content) {
-        JobInputStore.StoredValue lent = inputs.storeCaptured(content);
+        CountedBlob lent = inputs.storeCaptured(content);
         if (lent == null) {
             return null;
         }
-        synchronized (this) {
-            storedValues.add(lent);
-        }
+        keep(lent);
         return lent.name();
     }
 
-    /** Returns whether nothing was stored, so that the task entry contains all captured values. */
-    synchronized boolean isEmpty() {
-        return storedValues.isEmpty();
+    @Override
+    public UUID job() {
+        return inputs.job();
+    }
+
+    @Override
+    public LargeValueRegistry largeValues() {
+        return large;
+    }
+
+    @Override
+    public synchronized void keep(CountedBlob blob) {
+        storedValues.add(blob);
     }
 
     /** Releases the stored values. Called when the task has finished. */
     synchronized void release() {
-        storedValues.forEach(each -> each.release().run());
+        storedValues.forEach(CountedBlob::release);
         storedValues.clear();
     }
 }

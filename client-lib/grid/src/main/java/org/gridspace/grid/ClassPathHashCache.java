@@ -1,15 +1,18 @@
 package org.gridspace.grid;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.gridspace.client.piece.BlobReference;
 import org.gridspace.code.ClassPathResolver;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.PathFingerprint;
@@ -18,8 +21,10 @@ import org.gridspace.vocabulary.ChunkHash;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the content hashes of uploaded jars and folders in the user's cache folder. This avoids reading the whole
- * class path before each job only to find that the space already has it.
+ * Caches the hashes and other metadata of uploaded jars and folders. The cache files are in the user's cache folder,
+ * and only the user can read them. The cache avoids reading the whole class path before each job only to find that the
+ * space already has it. There is one cache file for each class path entry, and another for the entry's encrypted part.
+ * Both are replaced when the entry changes.
  *
  * <p>A file is considered unchanged while its size and modification time are the same. A file that was modified just
  * before it was read is not cached, because it could change again without getting a new timestamp. Safe for concurrent
@@ -29,6 +34,9 @@ final class ClassPathHashCache {
     private static final System.Logger LOG = System.getLogger(ClassPathHashCache.class.getName());
     private static final long TIMESTAMP_RESOLUTION_MILLIS = 2_000;
     private static final int MAX_ENTRIES = 5_000;
+
+    /** Matches the URL of something inside a jar, in the forms that Spring Boot uses. */
+    private static final Pattern NESTED = Pattern.compile("jar:(?:nested|file):(.+?)(?:/!|!/).*");
 
     private final Path folder;
 
@@ -41,43 +49,63 @@ final class ClassPathHashCache {
         return new ClassPathHashCache(UserFolder.cache().resolve("places"));
     }
 
-    /** Identifies the current state of a class path entry. */
-    record Fingerprint(String name, long newestMillis) {}
+    /**
+     * Identifies the current state of a class path entry.
+     *
+     * @param name identifies the entry and the way in which it is uploaded
+     * @param state changes when the entry's files change
+     */
+    record Fingerprint(String name, String state, long newestMillis) {
+        /** @param variant identifies the way in which the entry is uploaded */
+        static Fingerprint of(URL place, String variant, PathFingerprint files) {
+            return new Fingerprint(hash(variant + "\n" + place), hash(files.text()), files.newestMillis());
+        }
+
+        /** Returns the fingerprint of a part of an entry, given the digest of that part. */
+        static Fingerprint ofContent(URL place, String part, byte[] digest) {
+            return new Fingerprint(hash(part + "\n" + place), HexFormat.of().formatHex(digest), 0);
+        }
+
+        private static String hash(String text) {
+            return ChunkHash.of(text.getBytes(StandardCharsets.UTF_8)).toString();
+        }
+    }
 
     /**
-     * Computes the fingerprint of a class path entry.
+     * Computes the fingerprint of a jar. A nested jar has the state of the jar that contains it.
      *
-     * @param variant identifies which part of the entry is uploaded
-     * @return null if the entry is not a readable file or folder
+     * @param variant identifies the way in which the jar is uploaded
+     * @return null if the jar is not in a readable file
      */
     static @Nullable Fingerprint fingerprint(URL place, String variant) {
-        Path file = ClassPathResolver.file(place);
-        if (file == null) {
-            return null;
-        }
         try {
-            PathFingerprint state = PathFingerprint.of(file);
-            String name = variant + state.text();
-            return new Fingerprint(
-                    ChunkHash.of(name.getBytes(StandardCharsets.UTF_8)).toString(), state.newestMillis());
-        } catch (IOException e) {
+            Matcher nested = NESTED.matcher(place.toExternalForm());
+            Path file =
+                    nested.matches() ? Path.of(URI.create("file:" + nested.group(1))) : ClassPathResolver.file(place);
+            return file == null ? null : Fingerprint.of(place, variant, PathFingerprint.of(file));
+        } catch (IOException | IllegalArgumentException e) {
             return null;
         }
     }
 
-    /** Returns the cached hash and length of a class path entry, or null if it is not cached. */
+    /** Returns the cached parts of a class path entry, or null if its current state is not cached. */
     @Nullable
-    BlobReference find(@Nullable Fingerprint place) {
+    UploadedClassPathEntry find(@Nullable Fingerprint place) {
+        if (place == null) {
+            return null;
+        }
         try {
-            Path file = place == null ? null : folder.resolve(place.name());
-            return file == null || !Files.exists(file) ? null : BlobReference.parse(Files.readString(file));
+            String[] cached = Files.readString(folder.resolve(place.name())).split("\n", 2);
+            return cached.length == 2 && cached[0].equals(place.state())
+                    ? UploadedClassPathEntry.parse(cached[1])
+                    : null;
         } catch (IOException e) {
             return null;
         }
     }
 
-    /** Caches the hash and length of a class path entry, unless it was modified very recently. */
-    void put(@Nullable Fingerprint place, BlobReference stored) {
+    /** Caches the parts of a class path entry, unless it was modified very recently. */
+    void put(@Nullable Fingerprint place, UploadedClassPathEntry stored) {
         if (place == null || place.newestMillis() > System.currentTimeMillis() - TIMESTAMP_RESOLUTION_MILLIS) {
             return;
         }
@@ -86,7 +114,7 @@ final class ClassPathHashCache {
             AtomicFiles.write(
                     Files.createTempFile(folder, ".new-", ""),
                     folder.resolve(place.name()),
-                    temporary -> Files.writeString(temporary, stored.toString()));
+                    temporary -> Files.writeString(temporary, place.state() + "\n" + stored.encode()));
             trim();
         } catch (IOException e) {
             LOG.log(

@@ -1,156 +1,168 @@
 package org.gridspace.grid;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.JarURLConnection;
 import java.net.URL;
-import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
-import org.gridspace.client.piece.BlobReference;
 import org.gridspace.code.ClassPathResolver;
-import org.gridspace.job.OwnerSecret;
+import org.gridspace.code.JobFiles;
+import org.gridspace.code.PropertySelection;
+import org.gridspace.job.JobKey;
 import org.gridspace.travel.ClassPathEntry;
-import org.gridspace.travel.ProgramPath;
+import org.gridspace.travel.ClassPathListCodec;
+import org.gridspace.travel.TaskDataKey;
+import org.gridspace.travel.WithheldNames;
+import org.gridspace.travel.allow.ClassPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the class path of a job's program available to workers. The program's own workers read its files directly. For all others, each jar and folder is
- * filtered by {@link ClassPathSecretSplitter} and stored on the space's hosts. Thread-safe.
+ * Makes a program's class path available to the workers of a job, together with the system properties that only trusted
+ * workers receive. Workers that the program started read its files directly. For all other workers, each jar and folder
+ * is split by {@link ClassPathSplitter} and stored on the space's hosts, and the keys of the encrypted parts are sealed
+ * with the job's key. Thread-safe.
  */
 final class ClassPathPublisher {
-    private static final System.Logger LOG = System.getLogger(ClassPathPublisher.class.getName());
     private static final String FOLDER = "classes/";
 
-    private final JobInputStore inputs;
-    private final Map<String, byte[]> resources;
+    private final ClassPathUploader uploader;
+    private final JobOptions options;
     private final boolean isLocal;
-    private final @Nullable OwnerSecret secret;
-    private final PrivateFolders privateFolders = PrivateFolders.ofUser();
-    private final Map<ClassLoader, Map<String, byte[]>> known = new WeakHashMap<>(); // guarded by this
+    private final @Nullable JobKey key;
+    private final Map<ClassLoader, Map<Class<?>, ClassPath>> byTaskClass = new WeakHashMap<>(); // guarded by this
+    private final Map<ClassLoader, Map<OwnFileCriteria, ClassPath>> byProgram = new WeakHashMap<>(); // guarded by this
 
     /**
      * Creates a publisher that has not uploaded anything yet.
      *
-     * @param resources the job's resources
      * @param isLocal whether all workers were started by this program and can therefore read its files
-     * @param secret the owner secret of this program's user, whose workers also receive the files that look like
-     *     secrets; null if there is none
+     * @param key the key that the job shares with its trusted workers; null if there is none
      */
-    ClassPathPublisher(
-            JobInputStore inputs, Map<String, byte[]> resources, boolean isLocal, @Nullable OwnerSecret secret) {
-        this.secret = secret;
-        this.inputs = inputs;
-        this.resources = resources;
+    ClassPathPublisher(ClassPathUploader uploader, JobOptions options, boolean isLocal, @Nullable JobKey key) {
+        this.uploader = uploader;
+        this.options = options;
         this.isLocal = isLocal;
+        this.key = key;
     }
 
     /**
-     * Returns the job's resources plus a resource that lists the program's class path, uploading the class path if
-     * necessary. Returns the same map for each call with the same loader.
+     * Returns the files for the jars of a program's tasks, uploading the class path if necessary.
      *
-     * @param program the class loader of the program
+     * @param loader the class loader of the program
+     * @param task the class of the task's function
      */
-    synchronized Map<String, byte[]> resourcesWithClassPath(ClassLoader program) {
-        Map<String, byte[]> all = known.get(program);
-        if (all == null) {
-            List<ClassPathEntry> parts = new ArrayList<>();
-            for (URL place : ClassPathResolver.of(program)) {
-                try {
-                    add(place, parts);
-                } catch (IOException e) {
-                    throw new IllegalArgumentException(
-                            "the program's class path (" + place + ") cannot be read: " + e, e);
-                }
-            }
-            all = new HashMap<>(resources);
-            all.put(ProgramPath.FILE, ProgramPath.write(parts));
-            known.put(program, all);
-        }
-        return all;
+    synchronized JobFiles publish(ClassLoader loader, Class<?> task) {
+        return byTaskClass
+                .computeIfAbsent(loader, unused -> new WeakHashMap<>())
+                .computeIfAbsent(
+                        task,
+                        unused -> byProgram
+                                .computeIfAbsent(loader, alsoUnused -> new HashMap<>())
+                                .computeIfAbsent(
+                                        isLocal ? OwnFileCriteria.UNKNOWN : OwnFileCriteria.of(task),
+                                        program -> upload(loader, program)));
     }
 
-    private void add(URL place, List<ClassPathEntry> to) throws IOException {
-        Path file = ClassPathResolver.file(place);
-        if (file == null) {
-            addNested(place, to);
-        } else if (Files.isReadable(file)) { // the JVM also skips unreadable entries
-            String name = Files.isDirectory(file) ? FOLDER : name(place.getPath());
-            if (isLocal) {
-                to.add(new ClassPathEntry(file.toUri().toString(), name));
-            } else {
-                addFiltered(place, file, name, to);
+    private ClassPath upload(ClassLoader loader, OwnFileCriteria program) {
+        var classPath = new ClassPath();
+        for (URL place : ClassPathResolver.of(loader)) {
+            try {
+                classPath.add(place, program);
+            } catch (IOException e) {
+                throw new IllegalArgumentException("the program's class path (" + place + ") cannot be read: " + e, e);
             }
         }
+        return classPath;
     }
 
-    /** Adds a jar or folder that only its class loader can read, such as a library inside a Spring Boot jar. */
-    private void addNested(URL place, List<ClassPathEntry> to) throws IOException {
-        URLConnection connection = place.openConnection();
-        URL jar = connection instanceof JarURLConnection nested ? nested.getJarFileURL() : place;
-        Path copy;
-        try (InputStream in = jar.openStream()) {
-            copy = ArchiveSecretScanner.temporaryCopy(in);
-        }
-        try {
-            if (isLocal) {
-                to.add(new ClassPathEntry(store(place, "whole", out -> Files.copy(copy, out)), name(place.getPath())));
-            } else {
-                addFiltered(place, copy, name(place.getPath()), to);
+    /** The published class path of one program. */
+    private final class ClassPath implements JobFiles {
+        private final List<ClassPathEntry> entries = new ArrayList<>();
+        private final StringBuilder trusted = new StringBuilder();
+        private final StringBuilder unsent = new StringBuilder();
+        private Map<String, String> sentProperties = Map.of(); // guarded by this
+        private @Nullable Map<String, byte[]> files; // guarded by this
+        private @Nullable PropertySelection lastSelection; // guarded by this
+
+        void add(URL place, OwnFileCriteria program) throws IOException {
+            Path file = ClassPathResolver.file(place);
+            if (file != null && !Files.isReadable(file)) {
+                return; // the JVM also skips unreadable entries
             }
-        } finally {
-            Files.delete(copy);
+            String name = file != null && Files.isDirectory(file) ? FOLDER : name(place.getPath());
+            if (isLocal && file != null) {
+                entries.add(new ClassPathEntry(file.toUri().toString(), name));
+                return;
+            }
+            UploadedClassPathEntry entry = isLocal ? uploader.uploadWhole(place) : uploader.uploadSplit(place, program);
+            entries.add(new ClassPathEntry(entry.open().toString(), name));
+            if (key != null && entry.encrypted() != null) {
+                entries.add(sealed(entry.encrypted(), key));
+            }
+            trusted.append(entry.trusted());
+            unsent.append(entry.unsent());
+        }
+
+        @Override
+        public Set<String> listedProperties() {
+            return options.trust().properties();
+        }
+
+        /**
+         * Uploads the properties again only if a withheld one has changed. The upload includes the open ones, which may
+         * be withheld for the job's other tasks, so that all tasks have the same class path and share sandbox processes.
+         */
+        @Override
+        @SuppressWarnings("ReferenceEquality") // a shortcut for the usual case
+        public synchronized Map<String, byte[]> files(PropertySelection properties) {
+            Map<String, byte[]> known = files;
+            if (known != null
+                    && (properties == lastSelection
+                            || sentProperties
+                                    .entrySet()
+                                    .containsAll(properties.withheld().entrySet()))) {
+                lastSelection = properties;
+                return known;
+            }
+            Map<String, String> values = new HashMap<>(properties.withheld().isEmpty() ? Map.of() : properties.open());
+            values.putAll(properties.withheld());
+            List<ClassPathEntry> all = new ArrayList<>(entries);
+            // Even without properties, this entry tells a sandbox process that it has the withheld files.
+            if (key != null && !(values.isEmpty() && trusted.isEmpty())) {
+                all.add(0, sealed(uploader.uploadProperties(values), key));
+            }
+            Map<String, byte[]> made = new HashMap<>(options.resources());
+            made.put(ClassPathListCodec.FILE, ClassPathListCodec.write(all));
+            List<String> accepted = options.trust().acceptedResults();
+            if (!accepted.isEmpty()) {
+                made.put(ClassPatterns.FILE, ClassPatterns.of(accepted).encode());
+            }
+            if (options.scheduling().needs().quorum() > 1) {
+                made.put(TaskDataKey.QUORUM_FILE, new byte[0]);
+            }
+            putNames(WithheldNames.TRUSTED_RESOURCES, trusted, made);
+            putNames(WithheldNames.UNSENT_RESOURCES, unsent, made);
+            sentProperties = values;
+            lastSelection = properties;
+            files = made;
+            return made;
         }
     }
 
-    /**
-     * Adds the non-secret part of a jar or folder, followed by its secrets, which only the workers of this program's
-     * owner can decrypt.
-     */
-    private void addFiltered(URL place, Path file, String name, List<ClassPathEntry> to) throws IOException {
-        String clean = "without secrets, " + privateFolders;
-        BlobReference examined = inputs.storedProgram(place, clean);
-        if (examined != null) {
-            to.add(new ClassPathEntry(examined.toString(), name));
-            return;
-        }
-        ClassPathSecretSplitter part = ClassPathSecretSplitter.of(file, privateFolders);
-        report(place, part);
-        boolean isClean = part.secrets().isEmpty() && part.withheld().isEmpty();
-        to.add(new ClassPathEntry(store(place, isClean ? clean : "open part, " + privateFolders, part::write), name));
-        OwnerSecret sealing = secret;
-        if (sealing != null && !part.secrets().isEmpty()) {
-            String variant = "secrets sealed by " + sealing.owner() + ", " + privateFolders;
-            to.add(new ClassPathEntry(
-                    store(place, variant, out -> out.write(sealing.seal(ClassPathSecretSplitter.jar(part.secrets())))),
-                    ClassPathEntry.SEALED));
-        }
+    private static ClassPathEntry sealed(UploadedClassPathEntry.Encrypted part, JobKey key) {
+        return ClassPathEntry.sealed(part.blob().toString(), key.seal(part.key().bytes()));
     }
 
-    private static void report(URL place, ClassPathSecretSplitter part) {
-        if (!part.secrets().isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    "These files in {0} look like secrets, so only your own workers get them: {1}. To send one to all workers, add it with JobOptions.resource",
-                    place,
-                    String.join(", ", part.secrets().keySet()));
+    private static void putNames(String file, StringBuilder names, Map<String, byte[]> to) {
+        if (!names.isEmpty()) {
+            to.put(file, names.toString().getBytes(StandardCharsets.US_ASCII));
         }
-        if (!part.withheld().isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    "Hidden folders and folders with Gridspace credentials are not sent to workers:"
-                            + " {0}. To send a file from one, add it with JobOptions.resource",
-                    part.withheld());
-        }
-    }
-
-    private String store(URL place, String variant, JobInputStore.ContentWriter writing) {
-        return inputs.storeProgram(place, variant, writing).toString();
     }
 
     /** Returns a portable file name for a jar that is as close as possible to its local name. */
@@ -158,6 +170,7 @@ final class ClassPathPublisher {
         String[] parts = path.split("[/!]+");
         String last = parts.length == 0 ? "" : parts[parts.length - 1];
         String plain = last.replaceAll("[^A-Za-z0-9._+-]", "_");
-        return plain.endsWith(".jar") ? plain : plain + ".jar";
+        String name = plain.endsWith(".jar") ? plain : plain + ".jar";
+        return name.equals(ClassPathEntry.SEALED) ? "_" + name : name;
     }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
     private final Function<Callable<T>, TaskFuture<T>> submission;
     private final Set<TaskFuture<T>> pending = ConcurrentHashMap.newKeySet();
     private final LinkedBlockingQueue<TaskFuture<T>> done = new LinkedBlockingQueue<>();
+    private final AtomicLong unsubmitted;
 
     /**
      * Creates a spliterator that has not submitted any task yet.
@@ -37,6 +39,12 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
         super(tasks.estimateSize(), NONNULL);
         this.tasks = tasks;
         this.submission = submission;
+        this.unsubmitted = new AtomicLong(tasks.getExactSizeIfKnown());
+    }
+
+    /** Returns the number of tasks that are still to be submitted, or -1 if it is unknown. Thread-safe. */
+    long unsubmitted() {
+        return unsubmitted.get();
     }
 
     @Override
@@ -56,12 +64,16 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
     }
 
     private boolean submitOne() {
-        return pending.size() < MAX_PENDING
-                && tasks.tryAdvance(task -> {
-                    TaskFuture<T> future = submission.apply(task);
-                    pending.add(future);
-                    future.onDone(done::add);
-                });
+        if (pending.size() >= MAX_PENDING) {
+            return false;
+        }
+        boolean hasSubmitted = tasks.tryAdvance(task -> {
+            TaskFuture<T> future = submission.apply(task);
+            pending.add(future);
+            future.onDone(done::add);
+        });
+        unsubmitted.updateAndGet(left -> !hasSubmitted ? 0 : left > 0 ? left - 1 : left);
+        return hasSubmitted;
     }
 
     private TaskFuture<T> await() {
@@ -77,6 +89,7 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
 
     /** Cancels the tasks whose futures have not been read. */
     void cancel() {
+        unsubmitted.set(0);
         pending.forEach(future -> future.cancel(true));
     }
 }

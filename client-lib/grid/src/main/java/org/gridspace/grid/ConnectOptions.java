@@ -1,12 +1,16 @@
 package org.gridspace.grid;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.discovery.AddressRefused;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -22,14 +26,28 @@ import org.jspecify.annotations.Nullable;
  *     which is 5 seconds for a tracker or space that is absent, 15 seconds for one that does not respond at all, and one minute for one that is slow
  * @param insecureNetwork whether to allow a grid on another machine even though the connection is not encrypted and
  *     anyone who can reach a port can use it
+ * @param credentials the directory with the credentials of the member to connect as; null for the default credentials
  */
 @PublicApi
-public record ConnectOptions(@Nullable Duration timeout, boolean insecureNetwork) {
+public record ConnectOptions(
+        @Nullable Duration timeout,
+        boolean insecureNetwork,
+        @Nullable Path credentials) {
     /**
      * The system property that, if set to {@code true}, makes {@link #insecureNetwork} the default for the whole
      * program. {@code gridspace run --insecure-network} sets it.
      */
     public static final String INSECURE_NETWORK = "gridspace.insecure-network";
+
+    /**
+     * Creates options that use the default credentials.
+     *
+     * @param timeout how long to wait for the tracker and the space, or null for the default
+     * @param insecureNetwork whether to allow unencrypted connections to a grid on another machine
+     */
+    public ConnectOptions(@Nullable Duration timeout, boolean insecureNetwork) {
+        this(timeout, insecureNetwork, null);
+    }
 
     /**
      * Returns the default options: the default timeout, and unencrypted connections to other machines only if the
@@ -48,6 +66,8 @@ public record ConnectOptions(@Nullable Duration timeout, boolean insecureNetwork
     public static final class Builder {
         private @Nullable Duration timeout;
         private boolean insecureNetwork = Boolean.getBoolean(INSECURE_NETWORK);
+
+        private @Nullable Path credentials;
 
         private Builder() {}
 
@@ -76,15 +96,39 @@ public record ConnectOptions(@Nullable Duration timeout, boolean insecureNetwork
             return this;
         }
 
+        /**
+         * Sets the member to connect as. One program can connect as several members, of the same grid or of different
+         * grids. The connections are always encrypted, whatever {@link #insecureNetwork} allows, and connecting fails
+         * with {@link org.gridspace.failure.PolicyDenied} if the directory has no usable credentials. The default is the
+         * directory named by the system property {@code gridspace.keys} or the environment variable
+         * {@code GRIDSPACE_KEYS}, or else {@code ~/.gridspace/keys}.
+         *
+         * @param directory a directory that {@code gridspace join} or {@code gridspace keys issue} has written
+         * @return this builder
+         */
+        public Builder credentials(Path directory) {
+            credentials = Objects.requireNonNull(directory, "directory");
+            return this;
+        }
+
         /** Returns the options that have been set. */
         public ConnectOptions build() {
-            return new ConnectOptions(timeout, insecureNetwork);
+            return new ConnectOptions(timeout, insecureNetwork, credentials);
         }
     }
 
+    /** Loads the credentials that these options select. */
+    Identity identity() {
+        return credentials == null ? ProcessCredentials.forNetwork(insecureNetwork) : Identity.load(credentials);
+    }
+
+    private boolean isUnencrypted() {
+        return insecureNetwork && credentials == null;
+    }
+
     /** Returns the network settings for the given trackers, or for multicast discovery if the list is empty. */
-    GridNetwork network(List<TrackerAddress> trackers) {
-        return new GridNetwork(trackers, GridNetwork.PUBLIC_GROUP, GridNetwork.LOOPBACK, insecureNetwork)
+    GridNetwork network(List<TrackerAddress> trackers, Identity identity) {
+        return new GridNetwork(trackers, GridNetwork.PUBLIC_GROUP, GridNetwork.LOOPBACK, isUnencrypted(), identity)
                 .withPeers(List.of());
     }
 
@@ -109,8 +153,8 @@ public record ConnectOptions(@Nullable Duration timeout, boolean insecureNetwork
     GridNetwork network(GridAddress address) {
         try {
             return address.isPeer()
-                    ? GridNetwork.around(new HostPort(address.host(), address.port()), insecureNetwork)
-                    : network(List.of(new TrackerAddress(address.host(), address.port())));
+                    ? GridNetwork.around(new HostPort(address.host(), address.port()), isUnencrypted(), identity())
+                    : network(List.of(new TrackerAddress(address.host(), address.port())), identity());
         } catch (AddressRefused e) {
             throw new AddressRefused(address.host()
                     + " is another machine, and the connection would not be encrypted. If"

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.rmi.RemoteException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,10 +26,9 @@ import org.gridspace.discovery.GridSearch;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
-import org.gridspace.former.CodeCollector;
-import org.gridspace.graph.ObjectGraph;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.keys.Identity;
 import org.gridspace.task.SharedObject;
 import org.gridspace.task.sync.GridAtomicLong;
 import org.gridspace.task.sync.GridAtomicReference;
@@ -42,53 +42,48 @@ import org.jspecify.annotations.Nullable;
 final class ConnectedGrid implements HostedGrid {
     private static final System.Logger LOG = System.getLogger(ConnectedGrid.class.getName());
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
-    private static final WaitLimit WORKER_SEARCH_LIMIT = WaitLimit.of(Duration.ofSeconds(2));
 
     private final RemoteSpace space;
-    private final NamedHeapRegistry heaps = new NamedHeapRegistry();
+    private final NamedHeapRegistry heaps;
     private final NamedSynchronizers synchronizers;
     private final NamedSharedObjects names;
-    private volatile JobMaster.GridContext session;
+    private final JobMaster.GridContext session;
     private final Set<SpaceExecutor> open = ConcurrentHashMap.newKeySet();
     private volatile @Nullable GridException broken;
     private volatile boolean closed;
-    private volatile @Nullable GridNetwork networkWithoutWorkers; // null once workers were found
 
     /**
      * Creates a grid for a space.
      *
-     * @param network the network in which to find workers, or null if tasks run only in this process
-     * @param wanted how to ship code to the workers if this program's module settings allow it, or null if there are no
-     *     workers yet
+     * @param workers lists the workers, or is null if tasks run only in this process
+     * @param shippingMode how to ship code to the workers
      */
     ConnectedGrid(
             RemoteSpace space,
             SpaceClient client,
             BiConsumer<String, ClassLoader> onCode,
-            @Nullable GridNetwork network,
-            @Nullable ProgramTravel wanted) {
-        ProgramTravel first = wanted == null ? ProgramTravel.STORED : wanted;
-        ProgramTravel travel = ObjectGraph.isSupported() ? first : ProgramTravel.REACHED;
-        networkWithoutWorkers = wanted == null && travel == first ? network : null;
+            @Nullable WorkerDirectory workers,
+            ProgramTravel shippingMode) {
         this.space = space;
+        OwnerSecret secret = secret(client.identity());
+        this.heaps = new NamedHeapRegistry(client.identity(), secret);
         this.synchronizers = new NamedSynchronizers(space, heaps);
         this.names = new NamedSharedObjects(space, heaps);
         ScheduledExecutorService timer =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("gridspace-leases"));
-        OwnerSecret secret = secret();
         session = new JobMaster.GridContext(
                 client,
-                new TaskPacker(travel == ProgramTravel.LOCAL || travel == ProgramTravel.NEAR),
-                new CodeCollector(),
+                new TaskPacker(shippingMode == ProgramTravel.LOCAL || shippingMode == ProgramTravel.NEAR),
                 secret,
                 timer,
                 callbacks(),
                 onCode,
-                network == null
+                workers == null
                         ? null
-                        : new WorkerAvailabilityMonitor(network, secret == null ? JobEntry.NOBODY : secret.owner()),
-                travel,
-                new UploadedClassPathCache());
+                        : new WorkerAvailabilityMonitor(workers, secret == null ? JobEntry.NOBODY : secret.owner()),
+                shippingMode,
+                new UploadedClassPathCache(),
+                JobTasks.newMemoryLimit());
     }
 
     /**
@@ -110,9 +105,9 @@ final class ConnectedGrid implements HostedGrid {
                 TimeUnit.MINUTES);
     }
 
-    private static @Nullable OwnerSecret secret() {
+    private static @Nullable OwnerSecret secret(Identity identity) {
         try {
-            return OwnerSecret.load(OwnerSecret.defaultFile());
+            return OwnerSecret.load(OwnerSecret.file(identity));
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -135,8 +130,12 @@ final class ConnectedGrid implements HostedGrid {
     }
 
     static HostedGrid connect(GridNetwork network, @Nullable String name, WaitLimit limit) {
+        MasterWarmUp.start();
         try (GridSearch search = GridSearch.open(network, limit)) {
-            return connect(search.space(name).proxy(), network, ProgramTravel.to(search.members()));
+            ConnectedGrid grid =
+                    connect(search.space(name).proxy(), new TrackerWorkerDirectory(network), ProgramTravel.STORED);
+            Objects.requireNonNull(grid.session.workerMonitor()).setFirstMembers(search.members());
+            return grid;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new GridUnavailable(
@@ -144,9 +143,9 @@ final class ConnectedGrid implements HostedGrid {
         }
     }
 
-    static HostedGrid connect(RemoteSpace space, GridNetwork network, @Nullable ProgramTravel travel) {
+    static ConnectedGrid connect(RemoteSpace space, WorkerDirectory workers, ProgramTravel travel) {
         try {
-            return new ConnectedGrid(space, space.client(), (code, program) -> {}, network, travel);
+            return new ConnectedGrid(space, space.client(), (code, program) -> {}, workers, travel);
         } catch (RemoteException e) {
             throw new GridUnavailable("the space was found but cannot be reached: " + e.getMessage(), e);
         }
@@ -212,30 +211,8 @@ final class ConnectedGrid implements HostedGrid {
         return synchronizers.queue(name, capacity);
     }
 
-    /**
-     * Chooses the code shipping mode before a new job starts. The first workers may have joined in the meantime and may
-     * run the previous release.
-     */
-    private void updateShippingMode(GridNetwork network) {
-        try (GridSearch search = GridSearch.open(network, WORKER_SEARCH_LIMIT)) {
-            ProgramTravel found = ProgramTravel.to(search.members());
-            if (found != null) {
-                session = session.withShippingMode(found);
-                networkWithoutWorkers = null;
-            }
-        } catch (GridUnavailable e) {
-            LOG.log(System.Logger.Level.DEBUG, "Cannot determine whether the grid has workers: {0}", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     @Override
     public GridExecutor executor(String job, JobOptions options) {
-        GridNetwork network = networkWithoutWorkers;
-        if (network != null) {
-            updateShippingMode(network);
-        }
         var master = new JobMaster(session, job, options);
         var executor = new SpaceExecutor(master, job, session.callbacks(), open::remove);
         open.add(executor);

@@ -13,8 +13,9 @@ import org.gridspace.job.ResultEntry;
 import org.gridspace.job.ThanksEntry;
 
 /**
- * Reports how long the workers of other owners have worked for a job, so that this owner's workers can repay the time.
- * Makes no requests until at least one second of work has accumulated. Thread-safe.
+ * Reports how long the workers of other owners have worked for a job, so that the workers of the job's owner can repay
+ * the time by running those owners' tasks. Makes no requests until at least one second of work has accumulated.
+ * Thread-safe.
  */
 final class CreditReporter {
     private static final long MIN_MILLIS = 1_000;

@@ -5,6 +5,7 @@ import java.util.List;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.keys.Identity;
 
 /** Finds the grid for a program that does not specify an address. Stateless. */
 final class DefaultGridLocator {
@@ -12,6 +13,9 @@ final class DefaultGridLocator {
 
     /** Implements {@link Grid#connect()}. */
     static Grid connect(ConnectOptions options) {
+        if (options.credentials() != null) { // the property and the node refer to the grid of the default credentials
+            return connectToRecordedTracker(options);
+        }
         String uri = System.getProperty("gridspace.uri");
         if (uri != null) {
             return ConnectedGrid.connect(GridAddress.parse(uri), options);
@@ -21,7 +25,7 @@ final class DefaultGridLocator {
             return ConnectedGrid.connect(node.network(), node.space().isEmpty() ? null : node.space(), options.limit());
         }
         try {
-            return ConnectedGrid.connect(options.network(trackersFromCredentials(options)), null, options.limit());
+            return connectToRecordedTracker(options);
         } catch (GridUnavailable e) {
             throw new GridUnavailable(
                     NodeCard.whyNot().orElse("no node is running on this machine (start one with `gridspace node`)")
@@ -30,9 +34,14 @@ final class DefaultGridLocator {
         }
     }
 
-    private static List<TrackerAddress> trackersFromCredentials(ConnectOptions options) {
+    private static Grid connectToRecordedTracker(ConnectOptions options) {
+        Identity identity = options.identity();
+        return ConnectedGrid.connect(options.network(recordedTrackers(identity), identity), null, options.limit());
+    }
+
+    private static List<TrackerAddress> recordedTrackers(Identity identity) {
         try {
-            return options.insecureNetwork() ? List.of() : TrackerAddress.ofKeys();
+            return TrackerAddress.ofKeys(identity);
         } catch (IOException e) {
             throw new GridUnavailable(String.valueOf(e.getMessage()), e);
         }

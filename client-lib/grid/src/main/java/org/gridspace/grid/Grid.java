@@ -47,7 +47,18 @@ public interface Grid extends AutoCloseable {
      * @throws GridUnavailable if no grid is found, or if there are several spaces to choose from
      */
     static Grid connect() {
-        return DefaultGridLocator.connect(ConnectOptions.standard());
+        return connect(ConnectOptions.standard());
+    }
+
+    /**
+     * Like {@link #connect()}, with options. If the options name {@linkplain ConnectOptions#credentials credentials},
+     * connects to their grid, through the tracker that is recorded with them.
+     *
+     * @param options the options for connecting
+     * @return the grid
+     */
+    static Grid connect(ConnectOptions options) {
+        return DefaultGridLocator.connect(options);
     }
 
     /**
@@ -118,12 +129,12 @@ public interface Grid extends AutoCloseable {
     }
 
     /**
-     * Starts an embedded grid with a tracker and a space in this process, and separate sandboxed worker processes. The
-     * workers exit when the grid is closed or this process exits. If no worker can run, tasks fail with a
+     * Starts an embedded grid with a space in this process, and a worker process that runs tasks in sandboxes. The
+     * worker exits when the grid is closed or this process exits. If the worker cannot run, tasks fail with a
      * {@link GridUnavailable} that gives the reason. Tasks have the same maximum heap size as this program and no time
      * limit.
      *
-     * @param workers the number of worker processes, at least 1
+     * @param workers the number of tasks that run at a time, each in its own process; at least 1
      * @return the started grid
      * @throws GridUnavailable if gridspace-local is not on the class path, or the grid fails to start
      * @throws IllegalArgumentException if {@code workers} is less than 1

@@ -5,10 +5,14 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.task.GridCallable;
+import org.gridspace.task.GridFunction;
 import org.gridspace.task.GridRunnable;
+import org.gridspace.travel.value.LazyValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,6 +128,76 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
      * @return a stream of completed futures
      */
     <T extends @Nullable Object> Stream<GridFuture<T>> submitAll(Stream<? extends GridCallable<T>> tasks);
+
+    /**
+     * Prepares to apply a function to each element of a stream. The elements are sent in batches whose size is chosen
+     * automatically, so the work for one element may be as small as a microsecond. See docs/guides/map.md.
+     *
+     * <pre>{@code
+     * long hits = pool.map(LongStream.range(0, 100_000_000).boxed(), n -> trial(n)).reduce(0L, Long::sum);
+     * }</pre>
+     *
+     * @param <T> the type of the elements
+     * @param <R> the type of the results
+     * @param elements the source, which is read lazily in this program and closed when the mapping ends
+     * @param function the function, which runs on the workers like a task
+     * @return a mapping that has not started yet
+     */
+    default <T extends @Nullable Object, R extends @Nullable Object> Mapping<R> map(
+            Stream<T> elements, GridFunction<? super T, ? extends R> function) {
+        return new LazyMapping<>(MapJobContext.of(this), elements, function);
+    }
+
+    /**
+     * Prepares to apply a function to each element of a collection or another {@code Iterable}, like
+     * {@link #map(Stream, GridFunction)}.
+     *
+     * @param <T> the type of the elements
+     * @param <R> the type of the results
+     * @param elements the source, which is read lazily in this program
+     * @param function the function, which runs on the workers like a task
+     * @return a mapping that has not started yet
+     */
+    default <T extends @Nullable Object, R extends @Nullable Object> Mapping<R> map(
+            Iterable<T> elements, GridFunction<? super T, ? extends R> function) {
+        return map(StreamSupport.stream(elements.spliterator(), false), function);
+    }
+
+    /**
+     * Sends a value to the workers once, for any number of this executor's tasks. The value is serialized now, so tasks
+     * do not see later changes. Each sandbox process deserializes it at the first {@code get()} and keeps it as long as
+     * it has enough memory. The tasks of a process share that copy and must not change it.
+     *
+     * <pre>{@code
+     * Supplier<Index> index = pool.broadcast(bigIndex);
+     * List<Integer> hits = pool.map(words, word -> index.get().count(word)).toList();
+     * }</pre>
+     *
+     * @param <T> the type of the value
+     * @param value the value, whose classes need not be {@code Serializable}; it must not hold shared objects
+     * @return a small serializable supplier for tasks to capture; in this program, it returns {@code value} itself
+     * @throws IllegalArgumentException if the value cannot be serialized
+     * @throws RejectedExecutionException if the executor has been shut down
+     */
+    default <T extends @Nullable Object> Supplier<T> broadcast(T value) {
+        return new LazyValue<T>((GridCallable<T>) () -> value);
+    }
+
+    /**
+     * Defines a value that each process creates for itself, such as a model that is loaded from a file or a connection.
+     * A process calls the factory at its first {@code get()} and keeps the result for all later tasks of this executor.
+     * If the factory throws, {@code get()} throws too, and the next {@code get()} calls the factory again. A checked
+     * exception is wrapped in an {@code IllegalStateException}.
+     *
+     * @param <T> the type of the value, which is never serialized
+     * @param factory creates the value; it is serialized now, like a task, and must not hold shared objects
+     * @return a small serializable supplier for tasks to capture; in this program, it creates a value of its own
+     * @throws IllegalArgumentException if the factory cannot be serialized
+     * @throws RejectedExecutionException if the executor has been shut down
+     */
+    default <T extends @Nullable Object> Supplier<T> perProcess(GridCallable<? extends T> factory) {
+        return new LazyValue<T>(factory);
+    }
 
     /**
      * Shuts down the executor and waits until all tasks have finished. If the thread is interrupted while waiting, the

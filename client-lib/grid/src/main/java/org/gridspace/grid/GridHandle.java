@@ -6,12 +6,14 @@ import org.gridspace.annotation.PublicApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives access to a shared object in programs that are not woven. Each call holds the object's monitor, sees all
+ * Lets a program read and update an object that is shared between processes, without bytecode weaving (the rewriting of
+ * the program's classes by Gridspace's Java agent or Maven plugin). Each call holds the object's monitor, sees all
  * earlier changes by other processes, and publishes its own changes atomically. The object must not be used outside the
  * functions passed to this handle. Thread-safe.
  *
- * @param <T> the class of the object: either a subclass of {@link org.gridspace.task.SharedObject}, which woven
- *     programs can use directly under the same name, or any class that can be serialized with a task
+ * @param <T> the class of the object: either a subclass of {@link org.gridspace.task.SharedObject}, which programs with
+ *     weaving can also look up by the same name and use without a handle, or any class that can be serialized with a
+ *     task
  */
 @PublicApi
 public interface GridHandle<T> {

@@ -1,16 +1,19 @@
 package org.gridspace.grid;
 
 import java.rmi.RemoteException;
+import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 
 /**
- * A {@link Grid} with additional operations for code that also runs the grid's workers and is therefore the first to
- * know when none can run. Application programs do not need this interface.
+ * A {@link Grid} with additional operations for the code that starts and runs the grid's workers, such as failing all
+ * tasks when no worker can run. Application programs do not need this interface.
  */
 @Internal
 public interface HostedGrid extends Grid {
@@ -23,7 +26,19 @@ public interface HostedGrid extends Grid {
      * @throws GridUnavailable if the space cannot be reached
      */
     static HostedGrid connect(RemoteSpace space, GridNetwork network) {
-        return ConnectedGrid.connect(space, network, ProgramTravel.LOCAL);
+        return ConnectedGrid.connect(space, new TrackerWorkerDirectory(network), ProgramTravel.LOCAL);
+    }
+
+    /**
+     * Returns the grid of the given space, whose workers report to this program instead of a tracker.
+     *
+     * @param space the space of the grid
+     * @param workers supplies the descriptions of the workers that are currently running
+     * @return the connected grid
+     * @throws GridUnavailable if the space cannot be reached
+     */
+    static HostedGrid withWorkers(RemoteSpace space, Supplier<List<MemberInfo>> workers) {
+        return ConnectedGrid.connect(space, workers::get, ProgramTravel.LOCAL);
     }
 
     /**

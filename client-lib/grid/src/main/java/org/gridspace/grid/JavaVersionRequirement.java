@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.gridspace.discovery.MemberInfo;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OfferedJava;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.SandboxDemand;
 
 /**
@@ -26,7 +26,7 @@ record JavaVersionRequirement(int feature, SandboxDemand sandbox, String owner)
         Optional<OfferedJava> nearest = Optional.empty();
         for (MemberInfo worker : workers) {
             List<OfferedJava> all = OfferedJava.of(worker.attributes());
-            available.add(LaterTaskEntry.USUAL);
+            available.add(QueuedTaskEntry.OLDEST_JAVA);
             all.forEach(java -> available.add(java.feature()));
             Optional<OfferedJava> its =
                     all.stream().filter(java -> java.feature() >= feature).findFirst(); // the version it would use
@@ -59,7 +59,7 @@ record JavaVersionRequirement(int feature, SandboxDemand sandbox, String owner)
         String available = "which the grid's workers run at the sandbox level " + java.level();
         return meetsSandboxLevel(java)
                 ? available + ", but only for the user who started them; the tasks wait for a"
-                        + " worker that is started with --sandbox " + java.level()
+                        + " worker of this program's owner, or for one that runs this Java version at the level full"
                 : available + ", but the job requires " + sandbox
                         + "; the tasks wait for a worker that provides that level for this Java version";
     }

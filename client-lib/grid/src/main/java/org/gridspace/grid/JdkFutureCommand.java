@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * the grid. Such a command would normally run the task and then handle its result, for example by completing a local
  * future.
  *
- * <p>An {@code ExecutorCompletionService} requests a future from the executor just before, on the same thread, and its
- * command only tracks that future. A {@code FutureTask} and the command of a {@code CompletableFuture} hold the
- * function in a field. The function runs on the grid, a {@link PrecomputedOutcome} replaces it in the field, and the command
- * then runs locally. Confined to one thread at a time.
+ * <p>An {@code ExecutorCompletionService} requests a future from the executor just before it passes its command, on the
+ * same thread. Its command only tracks that future. A {@code FutureTask} and the command of a {@code CompletableFuture}
+ * hold the function in a field. The function runs on the grid, a {@link PrecomputedOutcome} replaces it in the field,
+ * and the command then runs locally. Confined to one thread at a time.
  */
 final class JdkFutureCommand {
     private static final String FUNCTION = "fn";

@@ -4,7 +4,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ProtocolException;
-import java.net.URL;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +25,7 @@ import org.gridspace.client.piece.ChunkRejectedException;
 import org.gridspace.client.piece.FolderArchiver;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.code.BlobStore;
+import org.gridspace.code.CountedBlob;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
@@ -49,7 +49,6 @@ final class JobInputStore implements AutoCloseable {
     private final boolean inProcess;
 
     private final Pieces pieces;
-    private final UploadedClassPathCache classPathCache;
     private final ScheduledExecutorService timer;
     /** The reference count of each stored value. */
     private final Map<BlobReference, Integer> referenceCounts = new ConcurrentHashMap<>();
@@ -61,11 +60,9 @@ final class JobInputStore implements AutoCloseable {
     /**
      * Creates the store for one job.
      *
-     * @param classPathCache the cache shared by all jobs of the grid
      * @param timer schedules renewals; this class never blocks it
      */
-    JobInputStore(UUID job, SpaceClient client, UploadedClassPathCache classPathCache, ScheduledExecutorService timer) {
-        this.classPathCache = classPathCache;
+    JobInputStore(UUID job, SpaceClient client, ScheduledExecutorService timer) {
         this.job = job;
         this.inProcess = client.isNear();
         this.pieces = client.pieces();
@@ -103,6 +100,10 @@ final class JobInputStore implements AutoCloseable {
         return entries;
     }
 
+    UUID job() {
+        return job;
+    }
+
     /** Writes the content to be stored. */
     @FunctionalInterface
     interface ContentWriter {
@@ -129,63 +130,37 @@ final class JobInputStore implements AutoCloseable {
     }
 
     /**
-     * Uploads a jar or folder of the program's class path like {@link #store(Map)}, unless the hosts already have it.
+     * Uploads content like {@link #store(Map)}.
      *
-     * @param variant identifies which part of the class path entry is written; part of the cache key
+     * @param what describes the content in error messages
      */
-    BlobReference storeProgram(URL place, String variant, ContentWriter writing) {
-        ClassPathHashCache.Fingerprint fingerprint = ClassPathHashCache.fingerprint(place, variant);
-        BlobReference known = classPathCache.find(fingerprint, pieces);
-        if (known == null) {
-            known = store("the program's class path (" + place + ")", writing);
-            classPathCache.put(fingerprint, known);
-        }
-        retain(known);
-        return known;
+    BlobReference storeRetained(String what, ContentWriter writing) {
+        BlobReference stored = store(what, writing);
+        retain(stored);
+        return stored;
     }
-
-    /**
-     * Returns the data that {@link #storeProgram} stored earlier for an unchanged class path entry, and retains it for
-     * this job; null if the hosts do not have it.
-     */
-    @Nullable
-    BlobReference storedProgram(URL place, String variant) {
-        BlobReference known = classPathCache.find(ClassPathHashCache.fingerprint(place, variant), pieces);
-        if (known != null) {
-            retain(known);
-        }
-        return known;
-    }
-
-    /**
-     * A stored value that a task has captured.
-     *
-     * @param name the name under which the task fetches the value
-     * @param release releases the value without blocking
-     */
-    record StoredValue(String name, Runnable release) {}
 
     /**
      * Stores a value that a task has captured. Returns null if the space's hosts run a release that does not support
      * large values.
      */
     @Nullable
-    StoredValue storeCaptured(BlobStore.Content content) {
+    CountedBlob storeCaptured(BlobStore.Content content) {
         if (inProcess) {
             return storeInTemporaryFile(content);
         }
         BlobReference stored = store(content);
-        return stored == null ? null : new StoredValue(stored.toString(), () -> discard(stored));
+        return stored == null ? null : new CountedBlob(stored.toString(), () -> discard(stored));
     }
 
-    private static StoredValue storeInTemporaryFile(BlobStore.Content content) {
+    private static CountedBlob storeInTemporaryFile(BlobStore.Content content) {
         try {
             Path file = Files.createTempFile("gridspace-captured-", "");
             file.toFile().deleteOnExit();
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
                 content.writeTo(out);
             }
-            return new StoredValue(file.toString(), () -> file.toFile().delete());
+            return new CountedBlob(file.toString(), () -> file.toFile().delete());
         } catch (IOException e) {
             throw new GridUnavailable(
                     "cannot write the task's captured values to a temporary file: " + e.getMessage(), e);
@@ -211,7 +186,10 @@ final class JobInputStore implements AutoCloseable {
             try {
                 pieces.drop(stored);
             } catch (IOException e) {
-                LOG.log(System.Logger.Level.DEBUG, "Cannot delete a stored value; it will expire", e);
+                LOG.log(
+                        System.Logger.Level.DEBUG,
+                        "Cannot delete a job's uploaded data from the space; it will expire by itself",
+                        e);
             }
         });
     }
@@ -224,7 +202,8 @@ final class JobInputStore implements AutoCloseable {
         return entry;
     }
 
-    private synchronized void retain(BlobReference stored) {
+    /** Renews stored data until the job has finished. */
+    synchronized void retain(BlobReference stored) {
         referenceCounts.merge(stored, 1, Integer::sum);
         if (renewalTask == null) {
             renewalTask = timer.scheduleWithFixedDelay(

@@ -36,10 +36,10 @@ final class JobLifecycle {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
     private final Condition notFull = lock.newCondition();
-    private State state = State.OPEN; // guarded by lock
+    private volatile State state = State.OPEN; // modified under lock
     private int admitted; // guarded by lock; decremented after removal from unfinished
     private int nextNumber; // guarded by lock
-    private @Nullable GridException broken; // guarded by lock
+    private volatile @Nullable GridException broken; // modified under lock
     private String reason = ""; // guarded by lock
 
     /**
@@ -59,6 +59,9 @@ final class JobLifecycle {
      * @throws RejectedExecutionException after {@link #shutdown} or {@link #abort}
      */
     void requireOpen() {
+        if (state == State.OPEN && broken == null) {
+            return;
+        }
         lock.lock();
         try {
             if (broken != null) {
@@ -118,10 +121,6 @@ final class JobLifecycle {
         return submitted == null ? null : submitted.future();
     }
 
-    boolean isUnfinished(SubmittedTask submitted) {
-        return unfinished.containsKey(submitted.number());
-    }
-
     /**
      * Removes and returns the task whose result has arrived; the caller must then call {@link #end}. Returns null for
      * any further result of the same task.
@@ -179,7 +178,7 @@ final class JobLifecycle {
         } finally {
             lock.unlock();
         }
-        unfinished.values().forEach(submitted -> fail(submitted, why));
+        unfinished.values().stream().filter(task -> !task.hasValue()).forEach(task -> fail(task, why));
     }
 
     /** Stops accepting tasks. */
@@ -203,6 +202,9 @@ final class JobLifecycle {
     }
 
     private void closeIfDrained() {
+        if (state != State.SHUT) {
+            return;
+        }
         lock.lock();
         try {
             if (state != State.SHUT || admitted > 0) {

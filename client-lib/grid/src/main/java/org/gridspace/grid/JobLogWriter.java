@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the last MiB of the output of a job's tasks to the space, where inspection clients can read it. Lines are
- * buffered, and small entries are replaced by larger ones, so printing does not cost a request per line. If the space
- * rejects an entry, its lines are missing only from this log. Thread-safe.
+ * buffered, and small log entries are later merged into larger ones, so printing does not cost a request per line. If
+ * the space rejects an entry, its lines are missing only from this log. Thread-safe.
  */
 final class JobLogWriter {
     /** Number of characters at which an entry is full. Longer lines are truncated to this length. */

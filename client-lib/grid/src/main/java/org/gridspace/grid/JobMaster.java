@@ -1,39 +1,50 @@
 package org.gridspace.grid;
 
+import java.io.PrintStream;
 import java.rmi.ConnectException;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.code.PackedTask;
+import org.gridspace.code.SharedValues;
 import org.gridspace.code.TaskPacker;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.failure.TaskFailed;
-import org.gridspace.former.CodeCollector;
-import org.gridspace.grid.dispatch.Dispatcher;
+import org.gridspace.grid.dispatch.JobDispatcher;
+import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobIds;
+import org.gridspace.job.JobKey;
 import org.gridspace.job.JobNeeds;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
+import org.gridspace.job.ResultFolder;
 import org.gridspace.job.Scheduling;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.keys.MemberCredentials;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.SharedObjectUsageFlag;
-import org.gridspace.vocabulary.DualClockTime;
+import org.gridspace.travel.TaskDataKey;
+import org.gridspace.travel.allow.ResultAllowList;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the master side of one job: submits its tasks, collects their results and cleans up afterwards. Thread-safe. */
@@ -46,33 +57,33 @@ final class JobMaster {
      */
     private static final String JOB_ID_PROPERTY = "gridspace.run";
 
-    private final UUID job = newJobId();
+    private final UUID job;
     private final String name;
     private final JobOptions options;
     private final GridContext session;
     private final SpaceClient client;
     private final JobLifecycle lifecycle;
     private final JobLeaseRenewer leases;
-    private final JobSender sender;
+    private final JobEntryWriter sender;
     private final JobSharedHeap heap;
-    private final TaskCanceller canceller;
+    private final TrustedWorkers trusted;
     private final ResultReader reader;
+    private final ResultFolder resultFolder;
     private final TaskOutputCollector output;
     private final JobStatusReporter statusReporter;
     private final ResultCollector collector;
     private final TaskStatusReader statusReader;
     private final CreditReporter creditReporter;
-    private final Results results = new Results();
-
-    /** Null if workers pull tasks from the queue. */
-    private final @Nullable DispatcherAdapter granted;
+    private final JobDispatcher dispatcher;
+    private final JobTasks tasks;
+    private final StatusLine statusLine = StatusLine.onStandardError();
+    private final JobProgress progress;
 
     /**
      * The resources that all jobs of one grid share.
      *
      * @param client the client of the space
      * @param packer serializes tasks and finds their code
-     * @param legacyPacker does the same for workers that do not receive the class path
      * @param secret proves who owns a job; null if there is no secret
      * @param timer the lease thread
      * @param callbacks runs the actions that programs attach to futures
@@ -80,66 +91,60 @@ final class JobMaster {
      * @param workerMonitor warns if no worker meets the requirements of tasks; null if all tasks run in this process
      * @param shippingMode how code is shipped to workers
      * @param classPathCache the class path entries that have already been uploaded
+     * @param taskMemory limits the memory of unfinished tasks; see {@link JobTasks#newMemoryLimit}
      */
     record GridContext(
             SpaceClient client,
             TaskPacker packer,
-            CodeCollector legacyPacker,
             @Nullable OwnerSecret secret,
             ScheduledExecutorService timer,
             Executor callbacks,
             BiConsumer<String, ClassLoader> onCode,
             @Nullable WorkerAvailabilityMonitor workerMonitor,
             ProgramTravel shippingMode,
-            UploadedClassPathCache classPathCache) {
-        /** Returns a copy with a different code shipping mode. */
-        GridContext withShippingMode(ProgramTravel other) {
-            return new GridContext(
-                    client,
-                    packer,
-                    legacyPacker,
-                    secret,
-                    timer,
-                    callbacks,
-                    onCode,
-                    workerMonitor,
-                    other,
-                    classPathCache);
+            UploadedClassPathCache classPathCache,
+            Semaphore taskMemory) {
+
+        /** Returns the owner that the entries of jobs name. */
+        String ownerId() {
+            return secret == null ? JobEntry.NOBODY : secret.owner();
         }
     }
 
     JobMaster(GridContext session, String name, JobOptions wanted) {
         this.session = session;
         this.client = session.client();
+        this.job = newJobId(client.credentials());
         this.name = name;
         this.options = session.workerMonitor() == null ? withoutNeeds(wanted) : wanted;
+        this.trusted = new TrustedWorkers(session, job, options.trust());
         var uploadedJars = new UploadedJars(job);
         long leaseMillis = options.lease().toMillis();
         this.lifecycle = new JobLifecycle(name, this::cleanUp);
-        this.leases = new JobLeaseRenewer(client, job, leaseMillis, this::onTaskLost);
+        this.leases = new JobLeaseRenewer(client, job, leaseMillis);
         this.sender =
-                new JobSender(job, name, options, session, uploadedJars, leases, this::begin, this::onSpaceFailure);
-        this.heap = new JobSharedHeap(job, client, leaseMillis, uploadedJars.classNames());
-        this.canceller = new TaskCanceller(client, job, leaseMillis, lifecycle);
+                new JobEntryWriter(job, name, options, session, trusted, uploadedJars, leases, this::onSpaceFailure);
+        var allowLists =
+                new JobAllowLists(uploadedJars.classNames(), options.trust().acceptedResults());
+        this.heap = new JobSharedHeap(job, client, leaseMillis, task -> sharedValues(allowLists.of(task)));
+
         this.statusReader = new TaskStatusReader(client, job);
-        this.reader = new ResultReader(
-                uploadedJars.classNames(),
-                session.secret(),
-                session.shippingMode() == ProgramTravel.NEAR,
-                client.pieces());
+        this.reader = new ResultReader(allowLists, client.pieces());
+        // A quorum compares the hashes of large results, and tasks in this process need no files.
+        boolean usesFiles =
+                session.workerMonitor() != null && options.scheduling().needs().quorum() <= 1;
+        this.resultFolder = new ResultFolder(usesFiles ? trusted.key() : null);
         JobLogWriter log = JobStatusReporter.log(session.workerMonitor() == null ? null : client, job);
         this.statusReporter =
                 new JobStatusReporter(client, job, name, this::taskCounts, log, session.callbacks(), this::cancel);
-        this.output = new TaskOutputCollector(client, job, name, options.output(), lifecycle::future, System.err, log);
-        this.collector = new ResultCollector(client, job, name, this::onResult, this::onSpaceFailure);
+        this.output = new TaskOutputCollector(client, job, name, options.output(), lifecycle::future, statusLine, log);
+        this.progress = new JobProgress(name, options.progress(), statusLine, this::taskCounts);
         this.creditReporter = new CreditReporter(session);
-        this.granted = options.scheduling().isGranted()
-                ? new DispatcherAdapter(
-                        new Dispatcher(client, job, name, options.scheduling(), leaseMillis),
-                        results,
-                        lifecycle,
-                        session.callbacks())
-                : null;
+        var context = new JobDispatchContext(session, options, trusted, this::discard);
+        this.dispatcher = new JobDispatcher(
+                client, job, name, options.scheduling(), options.lease(), context, session.callbacks());
+        this.tasks = new JobTasks(dispatcher, lifecycle, trusted, new Outcomes(), session.taskMemory());
+        this.collector = new ResultCollector(client, job, name, dispatcher::onResult, this::onSpaceFailure);
     }
 
     /**
@@ -158,20 +163,36 @@ final class JobMaster {
                 false,
                 scheduling.isGranted());
         return new JobOptions(
-                options.resources(), options.sandbox(), options.lease(), options.inputs(), options.output(), rest);
+                options.resources(),
+                options.sandbox(),
+                options.lease(),
+                options.inputs(),
+                options.output(),
+                rest,
+                options.trust(),
+                options.progress());
     }
 
-    private static UUID newJobId() {
+    private static UUID newJobId(@Nullable MemberCredentials credentials) {
         try {
             String given = System.getProperty(JOB_ID_PROPERTY) == null ? null : System.clearProperty(JOB_ID_PROPERTY);
-            return given == null ? UUID.randomUUID() : UUID.fromString(given);
+            return given == null ? JobIds.create(credentials) : JobIds.bind(UUID.fromString(given), credentials);
         } catch (SecurityException e) { // the security policy forbids access to properties
-            return UUID.randomUUID();
+            return JobIds.create(credentials);
         }
     }
 
     UUID id() {
         return job;
+    }
+
+    JobProgress progress() {
+        return progress;
+    }
+
+    /** Describes this job to a mapping. */
+    MapJobContext mapTarget(MapJobContext.Submitter submitter) {
+        return new MapJobContext(submitter, options.scheduling(), statusLine, true);
     }
 
     /**
@@ -204,6 +225,18 @@ final class JobMaster {
         }
     }
 
+    /** Implements {@link GridExecutor#broadcast}. */
+    <T extends @Nullable Object> Supplier<T> broadcast(T value) {
+        lifecycle.requireOpen();
+        return session.packer().broadcast(value, CallerFinder.callerClass(), sender.published());
+    }
+
+    /** Implements {@link GridExecutor#perProcess}. */
+    <T extends @Nullable Object> Supplier<T> perProcess(Callable<? extends T> factory) {
+        lifecycle.requireOpen();
+        return session.packer().perProcess(factory, sender.published());
+    }
+
     private static void end(@Nullable CapturedValueStore captured) {
         if (captured != null) {
             captured.release();
@@ -215,25 +248,28 @@ final class JobMaster {
             PackedTask packed,
             CapturedValueStore captured,
             @Nullable ReferencedSharedObjects mentions) {
-        if (packed.bytes().length > TaskEntry.MAX_BYTES) {
+        if (packed.bytes().length > QueuedTaskEntry.MAX_BYTES) {
             throw new IllegalArgumentException(
-                    "the serialized task has " + packed.bytes().length + " bytes; the limit is " + TaskEntry.MAX_BYTES
-                            + " while any of the space's hosts runs the previous release");
+                    "the serialized task has " + packed.bytes().length + " bytes; the limit is "
+                            + QueuedTaskEntry.MAX_BYTES + " while any of the space's hosts runs the previous release");
         }
         if (packed.usesSharedObjects() && options.scheduling().needs().quorum() > 1) {
             throw new IllegalArgumentException("a task that uses shared objects cannot run under a quorum,"
                     + " because each attempt would modify them");
         }
         session.onCode().accept(packed.code().sha256(), future.loader());
+        future.setHoldsRandom(packed.holdsRandom());
         SubmittedTask submitted = lifecycle.admit(future);
         submitted.retain(captured, mentions);
         boolean sent = false;
         try {
-            sender.prepare(packed);
+            sender.prepare(packed, this::begin);
             if (packed.usesSharedObjects()) {
                 heap.ensureCreated(future);
             }
-            send(submitted, packed, sender.requiredJava(packed, captured));
+            QueuedTaskEntry entry = sender.entry(packed);
+            statusReporter.recordJavaVersion(Objects.requireNonNull(entry.java));
+            tasks.send(submitted, entry, !packed.usesSharedObjects(), statusReader);
             sent = true;
         } finally {
             if (!sent) {
@@ -244,12 +280,13 @@ final class JobMaster {
 
     /** Starts the job's background activities just before the first task is sent. */
     private void begin(long inputBytes) {
-        if (granted != null) {
-            granted.dispatcher().setInputBytes(inputBytes);
-        }
+        dispatcher.start(session.timer(), inputBytes);
+        trusted.start();
+        resultFolder.open();
         output.start(leases, options.lease().toMillis());
         collector.start();
-        leases.start(session.timer(), lifecycle.unfinished());
+        leases.start(session.timer());
+        progress.start(session.timer(), session.callbacks());
         if (session.workerMonitor() != null) {
             statusReporter.start(session.timer());
         }
@@ -266,39 +303,6 @@ final class JobMaster {
             abandon();
         };
         DaemonThreads.start("gridspace-cancel-" + name, ending);
-    }
-
-    private void send(SubmittedTask submitted, PackedTask packed, int java) {
-        submitted.setRequiredJava(java);
-        statusReporter.recordJavaVersion(LaterTaskEntry.feature(java));
-        DispatcherAdapter byGrant = granted;
-        if (byGrant != null) {
-            submitted
-                    .future()
-                    .submitted(
-                            submitted.number(),
-                            statusReader,
-                            mayInterrupt -> byGrant.withdraw(submitted, mayInterrupt));
-            byGrant.send(
-                    submitted,
-                    sender.entry(submitted.number(), java, packed),
-                    LaterTaskEntry.feature(java),
-                    packed.usesSharedObjects());
-            return;
-        }
-        submitted
-                .future()
-                .submitted(
-                        submitted.number(), statusReader, mayInterrupt -> canceller.withdraw(submitted, mayInterrupt));
-        long leaseMillis = leases.taskLeaseMillis(lifecycle.unfinished().size());
-        DualClockTime sent = DualClockTime.now();
-        sender.send(submitted.number(), java, packed, leaseMillis).whenComplete((lease, failure) -> {
-            if (failure == null) {
-                submitted.leased(lease, sent, leaseMillis);
-            } else {
-                lifecycle.fail(submitted, notWritten(failure));
-            }
-        });
     }
 
     private GridException notWritten(Throwable failure) {
@@ -319,72 +323,55 @@ final class JobMaster {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
-    /**
-     * Handles an incoming result and returns the action that reads it, if any. Only the first result of a task is
-     * accepted; later ones, from workers that were wrongly presumed dead, are dropped.
-     */
-    private @Nullable Runnable onResult(ResultEntry result) {
-        if (granted != null) {
-            granted.onResult(result);
-            return null;
-        }
-        SubmittedTask submitted = result.number == null ? null : lifecycle.finish(result.number);
-        if (submitted == null) {
-            return null;
-        }
-        lifecycle.counters().recordResult(result.kind);
-        creditReporter.recordResult(result);
-        long now = System.nanoTime();
-        return () -> read(result, now, submitted.future(), submitted.future(), () -> lifecycle.end(submitted));
+    private void discard(TaskResultEntry result) {
+        output.discard(result);
+        reader.discard(result, trusted.haveProduced(result));
     }
 
-    private void read(
-            ResultEntry result, long arrivedNanos, TaskFuture<?> printsTo, TaskFuture<?> into, Runnable then) {
-        reader.schedule(result, () -> {
-            try {
-                heap.catchUp(arrivedNanos);
-                output.complete(result, printsTo);
-                reader.complete(into, result);
-            } finally {
-                then.run();
-            }
-        });
-    }
-
-    private final class Results implements DispatcherAdapter.ResultHandler {
+    private final class Outcomes implements JobTasks.Outcomes {
         @Override
-        public void read(ResultEntry result, TaskFuture<?> printsTo, TaskFuture<?> into, Runnable then) {
-            JobMaster.this.read(result, System.nanoTime(), printsTo, into, then);
+        public void read(
+                TaskResultEntry result,
+                boolean isTrusted,
+                long arrivedNanos,
+                TaskFuture<?> printsTo,
+                TaskFuture<?> into,
+                Runnable then) {
+            if (trusted.isRequired()
+                    && !isTrusted
+                    && !ResultEntry.Kind.CANCELLED.toString().equals(result.kind)) {
+                discard(result);
+                into.fail(new TaskFailed(
+                        "the job is for trusted workers only, but an untrusted worker has returned a result"));
+                then.run();
+                return;
+            }
+            reader.schedule(result, () -> {
+                try {
+                    heap.catchUp(arrivedNanos);
+                    output.complete(result, printsTo);
+                    reader.complete(into, result, isTrusted);
+                } finally {
+                    then.run();
+                }
+            });
         }
 
         @Override
         public void onAccepted(ResultEntry result) {
             creditReporter.recordResult(result);
+            progress.recordWorker(result.worker);
         }
 
         @Override
-        public void discard(ResultEntry result) {
-            output.discard(result);
-            reader.discard(result);
-        }
-
-        @Override
-        public GridException toWriteFailure(Throwable failure) {
-            return JobMaster.this.notWritten(failure);
+        public GridException toFailure(Throwable why) {
+            return notWritten(why);
         }
     }
 
     /** Implements {@link GridExecutor#explain}. */
     List<String> explain() {
-        return granted == null ? List.of() : granted.dispatcher().explain();
-    }
-
-    private void onTaskLost(SubmittedTask submitted) {
-        lifecycle.fail(
-                submitted,
-                new TaskFailed("task " + submitted.number() + " of job " + name
-                        + " is no longer in the space and left no result: its lease expired,"
-                        + " or another client took the task or its result"));
+        return dispatcher.explain();
     }
 
     private static GridException refused(String what, Throwable cause) {
@@ -413,7 +400,7 @@ final class JobMaster {
 
     /** Returns the tasks that no worker has taken yet, in submission order, and cancels all others. */
     List<Runnable> withdrawAll() {
-        return granted == null ? canceller.withdrawAll() : granted.withdrawAll();
+        return tasks.withdrawAll();
     }
 
     /** Stops accepting tasks and cancels all unfinished ones. */
@@ -435,13 +422,25 @@ final class JobMaster {
         sender.close();
         output.stop();
         CompletableFuture<Void> last = CompletableFuture.runAsync(heap::close, session.callbacks());
-        CompletableFuture<?> grants = granted == null ? last : granted.close(name, System.err);
+        trusted.stop();
+        resultFolder.close();
+        printQuorumReport(System.err);
+        CompletableFuture<?> dispatchClosed = dispatcher.close();
         CompletableFuture<?> creditsWritten = CompletableFuture.supplyAsync(creditReporter::report, session.callbacks())
                 .thenCompose(told -> told);
         CompletableFuture.allOf(
-                        last.thenCompose(done -> leases.cancelAll()), statusReporter.end(), grants, creditsWritten)
+                        last.thenCompose(done -> leases.cancelAll()),
+                        statusReporter.end(),
+                        CompletableFuture.runAsync(progress::end, session.callbacks()),
+                        dispatchClosed,
+                        creditsWritten)
                 .orTimeout(CLEANUP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .whenComplete((done, failure) -> lifecycle.ended());
+    }
+
+    private void printQuorumReport(PrintStream out) {
+        String heading = "[" + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE) + "] ";
+        dispatcher.quorumReport().forEach(line -> out.println(heading + line));
     }
 
     boolean isShutdown() {
@@ -454,5 +453,12 @@ final class JobMaster {
 
     boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
         return lifecycle.awaitTermination(timeout, unit);
+    }
+
+    private SharedValues sharedValues(ResultAllowList allowed) {
+        JobKey key = trusted.key();
+        return session.shippingMode() == ProgramTravel.NEAR
+                ? SharedValues.ofJobInProcess(allowed)
+                : SharedValues.ofJob(allowed, key == null ? null : new TaskDataKey(key.taskDataKey()));
     }
 }

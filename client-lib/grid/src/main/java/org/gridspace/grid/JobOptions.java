@@ -3,6 +3,7 @@ package org.gridspace.grid;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,13 +11,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.common.ByteSizes;
 import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobNeeds;
+import org.gridspace.job.JobTrust;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.Scheduling;
+import org.gridspace.keys.Member;
+import org.gridspace.travel.allow.ClassPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  *     ({@link org.gridspace.task.JobSpace#input})
  * @param output how the lines that tasks print or log are handled
  * @param scheduling which workers run the tasks, and how many times
+ * @param trust whom the job trusts, and what it exchanges with untrusted workers
+ * @param progress how the job reports its progress
  */
 @PublicApi
 public record JobOptions(
@@ -42,7 +49,9 @@ public record JobOptions(
         Duration lease,
         Map<String, Path> inputs,
         TaskOutput output,
-        @Internal Scheduling scheduling) {
+        @Internal Scheduling scheduling,
+        @Internal JobTrust trust,
+        @Internal ProgressOptions progress) {
     private static final JobOptions STANDARD = builder().build();
 
     /**
@@ -57,6 +66,18 @@ public record JobOptions(
         if (lease.compareTo(Duration.ofSeconds(1)) < 0) {
             throw new IllegalArgumentException("the lease of a job must be 1 second or more, but was " + lease);
         }
+    }
+
+    /** Creates options with which only the workers of the job's owner are trusted. */
+    @Internal
+    public JobOptions(
+            Map<String, byte[]> resources,
+            SandboxDemand sandbox,
+            Duration lease,
+            Map<String, Path> inputs,
+            TaskOutput output,
+            Scheduling scheduling) {
+        this(resources, sandbox, lease, inputs, output, scheduling, JobTrust.STANDARD, ProgressOptions.NONE);
     }
 
     /** Creates options with the default scheduling, in which any free worker takes the next task. */
@@ -110,6 +131,11 @@ public record JobOptions(
         private @Nullable Duration deadline;
         private boolean secondCopies;
         private boolean picksWorkers;
+        private boolean trustedWorkersOnly;
+        private final Set<String> trustedOwners = new HashSet<>();
+        private final List<String> acceptedResults = new ArrayList<>();
+        private final Set<String> properties = new HashSet<>();
+        private ProgressOptions progress = ProgressOptions.NONE;
 
         private Builder() {}
 
@@ -192,7 +218,7 @@ public record JobOptions(
         /**
          * Makes the master assign each task to the worker that is expected to finish it first, based on the workers'
          * offers. By default, workers pull tasks from a queue. Setting {@link #needs}, {@link #memory}, {@link #slots},
-         * {@link #quorum(int)}, {@link #retries}, {@link #deadline} or {@link #secondCopies} to a value other than the
+         * {@link #quorum(int)} or {@link #secondCopies} to a value other than the
          * default also enables assignment.
          *
          * @return this builder
@@ -319,6 +345,82 @@ public record JobOptions(
         }
 
         /**
+         * Runs the job's tasks only on trusted workers: those of this program's owner, and of the owners named with
+         * {@link #trust}. The hosts of the space still see the job. By default, any worker may run the tasks.
+         *
+         * @return this builder
+         */
+        public Builder trustedWorkersOnly() {
+            trustedWorkersOnly = true;
+            return this;
+        }
+
+        /**
+         * Treats the workers of other owners like this program's own. They receive its configuration files, and their
+         * results are deserialized without restrictions, so they can run code in this program. Requires a secured grid.
+         *
+         * @param owners the names of the owners, as shown by {@code gridspace keys list}
+         * @return this builder
+         * @throws IllegalArgumentException if a name is invalid
+         */
+        public Builder trust(String... owners) {
+            for (String owner : owners) {
+                trustedOwners.add(Member.requireName(owner));
+            }
+            return this;
+        }
+
+        /**
+         * Allows untrusted workers to return instances of further classes, and allows the deserialization methods of
+         * these classes to run.
+         *
+         * @param patterns class names; {@code org.acme.*} stands for a package, and {@code org.acme.**} also for its
+         *     subpackages
+         * @return this builder
+         * @throws IllegalArgumentException if a pattern is malformed
+         */
+        public Builder acceptResults(String... patterns) {
+            ClassPatterns.check(List.of(patterns));
+            acceptedResults.addAll(List.of(patterns));
+            return this;
+        }
+
+        /**
+         * Sends system properties to every worker, including untrusted ones, even if they look like credentials.
+         *
+         * @param names the names of the properties
+         * @return this builder
+         */
+        public Builder property(String... names) {
+            properties.addAll(List.of(names));
+            return this;
+        }
+
+        /**
+         * Shows a progress bar for the job's tasks on standard error, with the rate and the time left. To count the
+         * elements of a mapping instead, use {@link Mapping#progress}.
+         *
+         * @param label the text in front of the bar
+         * @return this builder
+         */
+        public Builder progress(String label) {
+            progress = progress.withBar(label);
+            return this;
+        }
+
+        /**
+         * Adds a listener that is called about ten times per second from the first submission on, and once when the job
+         * has finished. It runs on a thread of the grid, one call at a time.
+         *
+         * @param listener receives the number of finished tasks
+         * @return this builder
+         */
+        public Builder onProgress(Consumer<? super Progress> listener) {
+            progress = progress.withListener(listener);
+            return this;
+        }
+
+        /**
          * Builds the options.
          *
          * @return the options that have been set
@@ -328,7 +430,8 @@ public record JobOptions(
             var needs = new JobNeeds(labels, memoryBytes, slots, quorum);
             var scheduling =
                     new Scheduling(priority, needs, same, checksAll, retries, deadline, secondCopies, picksWorkers);
-            return new JobOptions(resources, sandbox, lease, inputs, output, scheduling);
+            var trust = new JobTrust(trustedWorkersOnly, trustedOwners, acceptedResults, properties);
+            return new JobOptions(resources, sandbox, lease, inputs, output, scheduling, trust, progress);
         }
     }
 }

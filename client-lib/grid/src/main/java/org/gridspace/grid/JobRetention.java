@@ -9,15 +9,10 @@ import org.gridspace.job.LogEntry;
 import org.gridspace.job.StatusEntry;
 
 /**
- * Limits the total number of status and log entries that jobs leave in a space, regardless of which program wrote them.
- * Immutable.
+ * Deletes the oldest job status and log entries from a space when there are too many, regardless of which program wrote
+ * them. Immutable.
  */
 final class JobRetention {
-    /** Maximum number of status entries, including those of running jobs. */
-    static final int MAX_STATUS_ENTRIES = 2_000;
-    /** Maximum number of log entries, which amounts to 64 MiB if all are full. */
-    static final int MAX_LOG_ENTRIES = 64 * (JobLogWriter.MAX_TOTAL_CHARS / JobLogWriter.MAX_ENTRY_CHARS);
-
     private static final int MAX_REMOVED_AT_ONCE = 100;
 
     private final SpaceClient client;
@@ -29,8 +24,8 @@ final class JobRetention {
     /** Removes the oldest entries if a limit is exceeded. Does not block. */
     void trim() {
         client.census().thenAccept(census -> {
-            clear(census, StatusEntry.ended(), MAX_STATUS_ENTRIES);
-            clear(census, new LogEntry(), MAX_LOG_ENTRIES);
+            clear(census, StatusEntry.ended(), StatusEntry.MAX_PER_SPACE);
+            clear(census, new LogEntry(), LogEntry.MAX_PER_SPACE);
         });
     }
 

@@ -1,7 +1,7 @@
 package org.gridspace.grid;
 
-import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.gridspace.client.HeapCalls;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.code.PackedTask;
@@ -23,7 +23,7 @@ final class JobSharedHeap {
     private final UUID job;
     private final SpaceClient client;
     private final long leaseMillis;
-    private final Set<String> ownClasses;
+    private final Function<TaskFuture<?>, SharedValues> codecs;
     private @Nullable SharedValues values; // guarded by this, as are the fields below
     private @Nullable SharedHeap heap;
     private boolean closed;
@@ -38,20 +38,20 @@ final class JobSharedHeap {
     /**
      * Creates the manager without opening a heap.
      *
-     * @param ownClasses the binary names of the job's classes; the set may grow
+     * @param codecs creates the codec for shared values, given the first task that needs it
      */
-    JobSharedHeap(UUID job, SpaceClient client, long leaseMillis, Set<String> ownClasses) {
+    JobSharedHeap(UUID job, SpaceClient client, long leaseMillis, Function<TaskFuture<?>, SharedValues> codecs) {
         this.job = job;
         this.client = client;
         this.leaseMillis = leaseMillis;
-        this.ownClasses = ownClasses;
+        this.codecs = codecs;
     }
 
     private synchronized SharedHeap heap(TaskFuture<?> task) {
         SharedHeap its = heap;
         if (its == null) {
-            SharedValues made = SharedValues.ofJob(ownClasses, task.loader(), task.program());
-            its = SharedHeap.open(HeapId.of(job), HeapCalls.of(client, made), leaseMillis);
+            SharedValues made = codecs.apply(task);
+            its = SharedHeap.open(HeapId.of(job), HeapCalls.of(client, made), client.identity(), leaseMillis);
             values = made;
             heap = its;
         }
@@ -77,13 +77,7 @@ final class JobSharedHeap {
         }
         SharedHeap its = heap(task);
         SharedValues shared = values();
-        while (true) {
-            int before = shared == null ? 0 : shared.classCount();
-            PackedTask packed = mentions.writing(() -> its.send(() -> packing.pack(shared)));
-            if (shared == null || shared.classCount() == before) {
-                return packed;
-            }
-        }
+        return mentions.writing(() -> its.send(() -> packing.pack(shared)));
     }
 
     /** Ensures that the job's heap exists in the space, since tasks cannot create it. */

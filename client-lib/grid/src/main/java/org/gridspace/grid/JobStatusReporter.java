@@ -14,15 +14,15 @@ import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.job.ControlEntry;
-import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.vocabulary.DualClockTime;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes a job's status and log to the space, and watches for a request from another process to cancel the job. A
- * job that finishes within {@value #FIRST_MILLIS} ms and prints nothing makes no requests for this; any other job makes
- * at most three small requests per second. Thread-safe.
+ * job that finishes within {@value #FIRST_MILLIS} ms and prints nothing makes no status or log requests; any other job
+ * makes at most three small requests per second. Thread-safe.
  */
 final class JobStatusReporter {
     /**
@@ -43,7 +43,7 @@ final class JobStatusReporter {
     private final Runnable onCancelled;
     private final ReentrantLock lock = new ReentrantLock();
     private final AtomicReference<@Nullable PendingMatch<ControlEntry>> cancelWatch = new AtomicReference<>();
-    private volatile int java = LaterTaskEntry.USUAL;
+    private volatile int java = QueuedTaskEntry.OLDEST_JAVA;
     private long sinceMillis; // guarded by lock, as are the fields below
     private @Nullable ScheduledFuture<?> tickTask;
     private TaskCounters.@Nullable Counts lastReported;
@@ -152,7 +152,7 @@ final class JobStatusReporter {
         entry.returned = present.returned();
         entry.failed = present.failed();
         entry.cancelled = present.cancelled();
-        entry.java = java > LaterTaskEntry.USUAL ? java : null;
+        entry.java = java > QueuedTaskEntry.OLDEST_JAVA ? java : null;
         entry.endMillis = over ? System.currentTimeMillis() : null;
         entry.over = over ? true : null;
         CompletableFuture<SpaceLease> last = lease;

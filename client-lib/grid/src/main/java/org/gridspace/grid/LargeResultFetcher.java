@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -18,9 +19,10 @@ import org.gridspace.failure.TaskFailed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the results of a job that are stored on the disks of the space's hosts, and renews them until they have been
- * read. Results are read one at a time, since each may fill the heap. A separate thread reads them, so small results do
- * not have to wait while a host is unavailable. Thread-safe.
+ * Fetches a job's large results from the disks of the space's hosts, and extends their retention time until they have
+ * been read. Separate threads read them, so small results do not have to wait while a host is unavailable. Results are
+ * read in parallel only while they are small compared with the JVM heap, because a single result may fill the heap.
+ * Thread-safe.
  */
 final class LargeResultFetcher {
     private static final System.Logger LOG = System.getLogger(LargeResultFetcher.class.getName());
@@ -30,10 +32,16 @@ final class LargeResultFetcher {
     private static final long RENEWAL_MINUTES = RETENTION.toMinutes() / 4;
     private static final long IDLE_SECONDS = 5;
     private static final ThreadFactory THREADS = DaemonThreads.named("gridspace-large-results");
+    private static final int READERS = 4;
+
+    /** The limit for the total size of the results that are read at once. Objects are larger than their bytes. */
+    private static final int MAX_READING_BYTES =
+            (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 16);
 
     private final Pieces pieces;
-    private final ThreadPoolExecutor reading =
-            new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), THREADS);
+    private final Semaphore readingBytes = new Semaphore(MAX_READING_BYTES, true);
+    private final ThreadPoolExecutor reading = new ThreadPoolExecutor(
+            READERS, READERS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), THREADS);
     private final ScheduledThreadPoolExecutor renewing = new ScheduledThreadPoolExecutor(1, THREADS);
     private volatile @Nullable GridException lost;
 
@@ -54,7 +62,7 @@ final class LargeResultFetcher {
     void enqueue(BlobReference what, Runnable readAction) {
         ScheduledFuture<?> renewal =
                 renewing.scheduleWithFixedDelay(() -> renew(what), 0, RENEWAL_MINUTES, TimeUnit.MINUTES);
-        reading.execute(() -> {
+        enqueue(what.length(), () -> {
             try {
                 readAction.run();
             } finally {
@@ -63,11 +71,27 @@ final class LargeResultFetcher {
         });
     }
 
+    /** Queues the reading of a result that has the given length in bytes. */
+    void enqueue(long length, Runnable readAction) {
+        int bytes = (int) Math.min(length, MAX_READING_BYTES);
+        reading.execute(() -> {
+            readingBytes.acquireUninterruptibly(bytes);
+            try {
+                readAction.run();
+            } finally {
+                readingBytes.release(bytes);
+            }
+        });
+    }
+
     private void renew(BlobReference what) {
         try {
             pieces.renew(what);
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "Cannot renew a large result", e); // the reader detects a lost result
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "Cannot extend the time for which the space's hosts keep a large task result",
+                    e); // the reader detects a lost result
         }
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * try (Grid grid = Grid.local(options)) { … }
  * }</pre>
  *
- * @param workers the number of worker processes, at least 1; each runs one task at a time
+ * @param workers the number of tasks that run at a time, each in its own process; at least 1
  * @param memoryBytes the maximum heap size of a task in bytes, at least 16 MiB
  * @param time the maximum run time of a task, at least 10 ms; null for no limit
  * @param network the hosts and ports to which tasks may connect
@@ -87,7 +87,7 @@ public record LocalOptions(
         private Builder() {}
 
         /**
-         * Sets the number of workers. Each is a separate process that runs one task at a time. The default is the
+         * Sets the number of tasks that run at a time, up to 512. Each runs in a separate process. The default is the
          * number of available cores.
          *
          * @param number the number of workers, at least 1

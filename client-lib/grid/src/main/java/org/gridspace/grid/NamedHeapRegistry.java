@@ -5,6 +5,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.gridspace.client.HeapCalls;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.OwnerSecret;
+import org.gridspace.keys.Identity;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.vocabulary.heap.HeapId;
@@ -12,21 +15,34 @@ import org.gridspace.vocabulary.heap.HeapLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens and caches the heaps of the objects that programs look up by name in a space. Each such object is the root of
- * its own heap. Heaps stay open, because the program may hold a lock or permit without keeping a reference to the
- * object. Thread-safe.
+ * Opens and caches a heap (a set of shared objects in a space) for each object that programs look up by name. The named
+ * object is the root of its heap. Heaps stay open, because the program may hold a lock or permit without keeping a
+ * reference to the object. Thread-safe.
  */
 final class NamedHeapRegistry {
     private static final int MAX_NAME_LENGTH = 240;
     private static final long ROOT = 1;
 
     private final Map<String, NamedHeap> namedHeaps = new ConcurrentHashMap<>();
+    private final Identity identity;
+    private final byte[] ownerKey;
+
+    /** Creates a registry for the heaps that are accessed with the given identity. */
+    NamedHeapRegistry(Identity identity, @Nullable OwnerSecret secret) {
+        this.identity = identity;
+        this.ownerKey = JobKey.namedObjectsKey(identity.credentials(), secret);
+    }
+
+    /** See {@link JobKey#namedObjectsKey}. */
+    byte[] ownerKey() {
+        return ownerKey.clone();
+    }
 
     /** A heap and its named root object. */
     record Root(SharedHeap heap, HeapObject object) {}
 
     /** The state of one name in this process. */
-    private static final class NamedHeap {
+    private final class NamedHeap {
         private final ReentrantLock opening = new ReentrantLock();
         private @Nullable SharedHeap heap; // guarded by opening
         private volatile Runnable end = () -> {};
@@ -75,7 +91,7 @@ final class NamedHeapRegistry {
                     end.run();
                     HeapCalls heapCalls = calls.get();
                     HeapId id = heapCalls.find(name, HeapLimits.LEASE_MILLIS);
-                    SharedHeap opened = SharedHeap.open(id, heapCalls, HeapLimits.LEASE_MILLIS);
+                    SharedHeap opened = SharedHeap.open(id, heapCalls, identity, HeapLimits.LEASE_MILLIS);
                     end = () -> {
                         heapCalls.close();
                         opened.forget();
@@ -97,8 +113,8 @@ final class NamedHeapRegistry {
      */
     static void checkName(String name) {
         if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
-            throw new IllegalArgumentException(
-                    "a name must have 1 to " + MAX_NAME_LENGTH + " characters, but has " + name.length());
+            throw new IllegalArgumentException("the name of a shared object must have 1 to " + MAX_NAME_LENGTH
+                    + " characters, but has " + name.length());
         }
     }
 

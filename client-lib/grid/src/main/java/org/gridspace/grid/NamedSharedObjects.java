@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link Grid#share} and {@link Grid#handle}: shared objects that all programs of a space look up by name.
- * Each object is the root of its own heap. Thread-safe.
+ * Each object is the root of its own heap (a set of shared objects in the space). Thread-safe.
  */
 final class NamedSharedObjects {
     private static final String KIND = "share";
@@ -39,18 +39,24 @@ final class NamedSharedObjects {
     <T extends SharedObject> T share(String name, Class<T> type, Supplier<? extends T> first) {
         if (!Woven.class.isAssignableFrom(type)) {
             T made = first.get(); // throws with advice on how to start the program
-            throw new IllegalStateException(made.getClass().getName() + " is not woven");
+            throw new IllegalStateException(
+                    made.getClass().getName()
+                            + " is not woven (prepared for sharing between processes); start the program with `gridspace run` or with -javaagent:gridspace-client.jar");
         }
         return checked(
                 name,
                 type,
-                heaps.root(KIND, name, () -> HeapCalls.named(space, CallerFinder.callerClass(), type), first)
+                heaps.root(
+                                KIND,
+                                name,
+                                () -> HeapCalls.named(space, CallerFinder.callerClass(), type, heaps.ownerKey()),
+                                first)
                         .object());
     }
 
     /** Returns a handle to the object with the given name, for programs that are not woven. */
     <T> GridHandle<T> handle(String name, Class<T> type, Supplier<? extends T> first) {
-        Supplier<HeapCalls> calls = () -> HeapCalls.plain(space, CallerFinder.callerClass(), type);
+        Supplier<HeapCalls> calls = () -> HeapCalls.plain(space, CallerFinder.callerClass(), type, heaps.ownerKey());
         if (HeapObject.class.isAssignableFrom(type)) {
             NamedHeapRegistry.Root root = heaps.root(KIND, name, calls, () -> (HeapObject) SharedHeap.makePlain(first));
             return new ObjectHandle<>(root.heap(), root.object(), checked(name, type, root.object()));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the named read-write locks, semaphores, latches, barriers, atomic variables and collections that all
- * programs of a space share. Each is the root of its own heap. Thread-safe.
+ * programs of a space share. Each is the root of its own heap (a set of shared objects in the space). Thread-safe.
  */
 final class NamedSynchronizers {
     private final RemoteSpace space;
@@ -32,8 +32,11 @@ final class NamedSynchronizers {
     private Cell cell(String kind, String name, Supplier<Cell> first) {
         NamedHeapRegistry.checkName(name);
         Cell made = first.get(); // also validates the arguments
-        return (Cell) heaps.root(kind, name, () -> HeapCalls.named(space, CallerFinder.callerClass()), () -> made)
-                .object();
+        Supplier<HeapCalls> calls = () -> {
+            Class<?> program = CallerFinder.callerClass();
+            return HeapCalls.named(space, program, program, heaps.ownerKey());
+        };
+        return (Cell) heaps.root(kind, name, calls, () -> made).object();
     }
 
     GridReadWriteLock readWriteLock(String name) {

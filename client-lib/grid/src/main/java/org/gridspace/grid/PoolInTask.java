@@ -14,9 +14,10 @@ import org.gridspace.task.GridRunnable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces a job's executor inside a task that has captured it. Work submitted to it runs on threads of the task's own
- * process. A thread that waits for work that has not started runs the work itself, so tasks can split themselves to any
- * depth. To run subtasks on other workers, use {@link org.gridspace.task.JobSpace#submit}. Thread-safe.
+ * The executor that a running task gets in place of the {@link GridExecutor} that the task has captured. Submitted work
+ * runs on threads of the task's own process. A thread that waits for work that has not started runs the work itself, so
+ * tasks can split themselves to any depth. To run subtasks on other workers, use
+ * {@link org.gridspace.task.JobSpace#submit}. Thread-safe.
  */
 final class PoolInTask extends AbstractExecutorService implements GridExecutor, Serializable {
     private static final long serialVersionUID = 1L;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.CredentialsDirectory;
 
@@ -12,11 +13,39 @@ import org.gridspace.keys.CredentialsDirectory;
  * Gridspace's own folders, and folders with a member's credentials. Immutable.
  *
  * @param gridspace the real paths of the folders in which Gridspace keeps secrets
+ * @param home the real path of the user's home folder
+ * @param working the real path of the program's working directory
  */
-record PrivateFolders(List<Path> gridspace) {
+record PrivateFolders(List<Path> gridspace, Path home, Path working) {
+    /** The names of the folders into which build tools write classes and resources. */
+    private static final Set<String> BUILD_OUTPUT = Set.of("classes", "test-classes", "resources");
+
     /** Returns the private folders of the current user and machine. */
     static PrivateFolders ofUser() {
-        return new PrivateFolders(List.of(real(UserFolder.gridspaceDirectory()), real(UserFolder.systemDirectory())));
+        return new PrivateFolders(
+                List.of(
+                        real(UserFolder.gridspaceDirectory()),
+                        real(UserFolder.systemDirectory()),
+                        real(UserFolder.cache())),
+                real(UserFolder.home()),
+                real(Path.of("")));
+    }
+
+    /**
+     * Returns whether a class path folder may also hold files that are not resources. This is assumed of a
+     * {@linkplain #isPersonal personal} folder, the working directory, the folders above it, and the folders directly in
+     * the home folder.
+     */
+    boolean isGeneralPurpose(Path entry) {
+        Path real = real(entry);
+        boolean isShared = working.startsWith(real) || home.equals(real.getParent());
+        return isPersonal(entry) || isShared && !BUILD_OUTPUT.contains(String.valueOf(real.getFileName()));
+    }
+
+    /** Returns whether a class path folder is or contains the user's home folder or Gridspace's own. */
+    boolean isPersonal(Path entry) {
+        Path real = real(entry);
+        return home.startsWith(real) || gridspace.stream().anyMatch(own -> own.startsWith(real));
     }
 
     /**

@@ -16,9 +16,10 @@ import org.gridspace.job.ResultEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a job's results from the space and processes them on a dedicated thread. Up to {@value #PENDING} takes are
- * outstanding, so results stream in without a round trip each. A take is reissued only after its result has been read,
- * so at most {@value #PENDING} unread results are in memory, not counting references to large results. Thread-safe.
+ * Takes a job's results from the space and processes them on a dedicated thread. Up to {@value #PENDING} take requests
+ * are pending at a time, so results stream in without a round trip for each. A take is reissued only after its result
+ * has been read, so at most {@value #PENDING} unread results are in memory, not counting references to large results.
+ * Thread-safe.
  */
 final class ResultCollector {
     private static final System.Logger LOG = System.getLogger(ResultCollector.class.getName());
@@ -95,6 +96,9 @@ final class ResultCollector {
             inbox.add(this::refill);
         } else if (!stopped) {
             if (failure == null) {
+                inbox.add(this::requestResult);
+            } else if (UnusableEntryDetector.caused(failure)) {
+                LOG.log(System.Logger.Level.DEBUG, "Ignoring a result that cannot be decoded", failure);
                 inbox.add(this::requestResult);
             } else {
                 inbox.add(() -> retry(failure));

@@ -1,89 +1,73 @@
 package org.gridspace.grid;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InvalidClassException;
-import java.io.SequenceInputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.gridspace.client.piece.BlobInputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.Pieces;
-import org.gridspace.code.ResultFilter;
-import org.gridspace.code.TaskSerializer;
-import org.gridspace.code.UntrustedReadHooks;
-import org.gridspace.code.WaitTimingInputStream;
+import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
-import org.gridspace.graph.ObjectGraph;
-import org.gridspace.graph.ReadHooks;
-import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.LocalResult;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
-import org.gridspace.job.ResultProof;
-import org.gridspace.task.heap.ReferencedSharedObjects;
-import org.gridspace.travel.ResultHeader;
 import org.jspecify.annotations.Nullable;
 
 /** Deserializes result entries and completes the corresponding futures. Immutable and thread-safe. */
 final class ResultReader {
-    /**
-     * Appended to the message when a class is rejected, but not when a result is too large or takes too long to read.
-     */
-    private static final String OWN_WORKERS_ONLY_HINT =
-            ": instances of this class are accepted only from this user's own workers, which have a"
-                    + " copy of ~/.gridspace/local or credentials with the same owner";
-
     private static final int MAX_MESSAGE = 2_000;
+    private static final int FILE_BUFFER_BYTES = 1 << 14;
 
-    private final Set<String> ownClasses;
-    private final @Nullable OwnerSecret secret;
-    private final boolean inProcess;
+    private final ResultDeserializer deserializer;
+
     private final LargeResultFetcher large;
 
     /**
      * Creates the reader for one job.
      *
-     * @param ownClasses the binary names of the job's classes; a thread-safe set that may grow
-     * @param secret the secret with which this user's workers authenticate their results, or null if there is none
-     * @param inProcess whether tasks run in this process
+     * @param allowLists restrict the results of untrusted workers
      * @param pieces gives access to large results
      */
-    ResultReader(Set<String> ownClasses, @Nullable OwnerSecret secret, boolean inProcess, Pieces pieces) {
-        this.inProcess = inProcess;
-        this.secret = secret;
-        this.ownClasses = ownClasses;
+    ResultReader(JobAllowLists allowLists, Pieces pieces) {
+        this.deserializer = new ResultDeserializer(allowLists);
         this.large = new LargeResultFetcher(pieces);
     }
 
-    /** Creates a reader that treats all workers as untrusted. */
-    ResultReader(Set<String> ownClasses, Pieces pieces) {
-        this(ownClasses, null, false, pieces);
-    }
-
     /**
-     * Runs the action that calls {@link #complete}: immediately for a small result, or on another thread for a result
-     * that is stored on the hosts' disks.
+     * Runs the action that calls {@link #complete}: immediately for a result of a size that fits into an entry, or on
+     * another thread for a larger one.
      */
     void schedule(ResultEntry result, Runnable completing) {
         BlobReference stored = ResultEntry.Kind.STORED.toString().equals(result.kind) ? stored(result) : null;
-        if (stored == null) {
-            completing.run();
-        } else {
+        LocalResult local = LocalResult.in(result);
+        if (stored != null) {
             large.enqueue(stored, completing);
+        } else if (local != null && local.length() > QueuedTaskEntry.MAX_BYTES) {
+            large.enqueue(local.length(), completing);
+        } else {
+            completing.run();
         }
     }
 
-    /** Releases a result that will not be read. A large result is deleted from the hosts' disks. */
-    void discard(ResultEntry result) {
+    /**
+     * Releases a result that will not be read. A trusted worker's large result is deleted where it is stored. An
+     * untrusted worker could name other data as its result, such as an input, so its results are left to expire.
+     */
+    void discard(ResultEntry result, boolean isTrusted) {
         BlobReference stored = ResultEntry.Kind.STORED.toString().equals(result.kind) ? stored(result) : null;
-        if (stored != null) {
+        LocalResult local = LocalResult.in(result);
+        if (stored != null && isTrusted) {
             large.drop(stored);
+        } else if (local != null && isTrusted) {
+            local.delete();
         }
     }
 
@@ -95,8 +79,10 @@ final class ResultReader {
     /**
      * Completes the future from the result. Does nothing if the future is already done, for example because it was
      * cancelled.
+     *
+     * @param isTrusted whether the result provably comes from a trusted worker
      */
-    void complete(TaskFuture<?> future, ResultEntry result) {
+    void complete(TaskFuture<?> future, ResultEntry result, boolean isTrusted) {
         future.setWorker(result.worker);
         Optional<ResultEntry.Kind> kind = ResultEntry.Kind.of(result.kind);
         if (kind.isEmpty()) {
@@ -105,8 +91,8 @@ final class ResultReader {
             return;
         }
         switch (kind.get()) {
-            case RETURNED -> returned(future, result);
-            case THREW -> future.fail(NetworkAdvice.addTo(thrown(future, result)));
+            case RETURNED -> returned(future, result, isTrusted);
+            case THREW -> future.fail(NetworkAdvice.addTo(thrown(future, result, isTrusted)));
             case NOT_LOADABLE ->
                 future.fail(new TaskFailed("the worker cannot load " + text(result.className) + ": "
                         + text(result.message) + " (a task can use only classes on the program's class path; classes"
@@ -119,11 +105,18 @@ final class ResultReader {
             case FAILED -> future.fail(new TaskFailed(text(result.message)));
             case CANCELLED -> future.cancel(false);
             case REFUSED -> future.fail(new PolicyDenied(text(result.message)));
-            case STORED -> fetch(future, stored(result), isOwn(result));
+            case STORED -> {
+                LocalResult local = isTrusted ? LocalResult.in(result) : null;
+                if (local == null) {
+                    fetch(future, stored(result), isTrusted);
+                } else {
+                    readFile(future, local);
+                }
+            }
         }
     }
 
-    private void returned(TaskFuture<?> future, ResultEntry result) {
+    private void returned(TaskFuture<?> future, ResultEntry result, boolean isTrusted) {
         if (future.hasFixedValue()) {
             future.succeed(null);
             return;
@@ -133,17 +126,28 @@ final class ResultReader {
             return;
         }
         try {
-            future.succeed(read(result.value, isOwn(result), future));
+            future.succeed(read(result.value, isTrusted, future));
         } catch (UnreadableResultException e) {
-            future.fail(new TaskFailed("the task's result " + e.getMessage(), e.getCause()));
+            future.fail(e.toFailure());
         }
+    }
+
+    /** Returns the serialized size of a result's value in bytes, wherever that value is stored. */
+    static long sizeOf(ResultEntry result) {
+        LocalResult local = LocalResult.in(result);
+        if (local != null) {
+            return local.length();
+        }
+        BlobReference stored = ResultEntry.Kind.STORED.toString().equals(result.kind) ? stored(result) : null;
+        return stored != null
+                ? stored.length()
+                : result.value == null ? 0 : TaskOutcomeSerializer.lengthOf(result.value);
     }
 
     /** Returns the location of a large result, or null if the entry does not contain a valid one. */
     private static @Nullable BlobReference stored(ResultEntry result) {
         try {
-            BlobReference stored =
-                    result.value == null ? null : BlobReference.of(ResultProof.withoutProof(result.value));
+            BlobReference stored = result.value == null ? null : BlobReference.of(result.value);
             return stored == null || stored.length() > Integer.MAX_VALUE ? null : stored;
         } catch (IllegalArgumentException e) {
             return null;
@@ -154,7 +158,7 @@ final class ResultReader {
      * Reads a large result from the hosts. It is deleted there afterwards, even if it cannot be deserialized, unless
      * the transfer failed.
      */
-    private void fetch(TaskFuture<?> future, @Nullable BlobReference stored, boolean isOwn) {
+    private void fetch(TaskFuture<?> future, @Nullable BlobReference stored, boolean isTrusted) {
         if (stored == null) {
             future.fail(new TaskFailed("the worker's reply does not contain the location of the large result"));
             return;
@@ -164,82 +168,54 @@ final class ResultReader {
         } else if (!future.isDone()) {
             try (BlobInputStream in = large.open(stored, future)) {
                 try {
-                    future.succeed(read(in, stored.length(), isOwn, future));
+                    future.succeed(deserializer.read(in, stored.length(), isTrusted, future));
                 } catch (UnreadableResultException e) {
                     IOException problem = in.problem();
                     if (problem != null) {
                         future.fail(large.failure(stored, problem));
                         return;
                     }
-                    future.fail(new TaskFailed("the task's result " + e.getMessage(), e.getCause()));
+                    future.fail(e.toFailure());
                 }
             }
         }
-        large.drop(stored);
-    }
-
-    /** Signals that the bytes of a result cannot be deserialized. */
-    private static final class UnreadableResultException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        UnreadableResultException(String why, Throwable cause) {
-            super(why, cause);
+        if (isTrusted) { // see discard
+            large.drop(stored);
         }
     }
 
-    /** Returns whether the result comes from a worker of this program's user. */
-    private boolean isOwn(ResultEntry result) {
-        return inProcess || secret != null && ResultProof.isOn(secret, result);
-    }
-
-    private @Nullable Object read(byte[] bytes, boolean isOwn, TaskFuture<?> future) throws UnreadableResultException {
-        return read(new ByteArrayInputStream(bytes), bytes.length, isOwn, future);
-    }
-
-    private @Nullable Object read(InputStream content, long length, boolean isOwn, TaskFuture<?> future)
-            throws UnreadableResultException {
-        return ReferencedSharedObjects.ofResult(() -> deserialize(content, length, isOwn, future));
-    }
-
-    /** Deserializes a value. This runs application code that may throw anything, which must fail only this result. */
-    @SuppressWarnings("checkstyle:IllegalCatch")
-    private @Nullable Object deserialize(InputStream content, long length, boolean isOwn, TaskFuture<?> future)
-            throws UnreadableResultException {
-        var bytes = new WaitTimingInputStream(content);
-        var filter = new ResultFilter(ownClasses, (int) Math.min(Integer.MAX_VALUE, length), bytes);
+    /** Reads and deletes the result of a trusted worker on this machine. */
+    private void readFile(TaskFuture<?> future, LocalResult local) {
         try {
-            byte[] head = bytes.readNBytes(ResultHeader.BYTES);
-            if (ResultHeader.isPresentIn(head)) {
-                ReadHooks readHooks = isOwn
-                        ? ReadHooks.TRUSTING
-                        : new UntrustedReadHooks(
-                                filter.of(future.program()), (int) Math.min(Integer.MAX_VALUE, length));
-                return ObjectGraph.read(bytes, future.loader(), readHooks);
+            if (future.hasFixedValue()) {
+                future.succeed(null);
+            } else if (!future.isDone()) {
+                try (var in =
+                        new BufferedInputStream(new FileInputStream(local.path().toFile()), FILE_BUFFER_BYTES)) {
+                    future.succeed(deserializer.read(in, local.length(), true, future));
+                }
             }
-            var all = new SequenceInputStream(new ByteArrayInputStream(head), bytes);
-            return TaskSerializer.deserialize(all, length, future.loader(), filter);
-        } catch (OutOfMemoryError e) {
-            throw new UnreadableResultException(
-                    "of " + length + " bytes does not fit into this program's heap of at most "
-                            + (Runtime.getRuntime().maxMemory() >> 20) + " MiB; increase the heap with -Xmx",
-                    e);
-        } catch (IOException | ClassNotFoundException | RuntimeException | Error e) {
-            throw new UnreadableResultException(
-                    filter.refused()
-                            .map(what -> "was rejected because of " + what
-                                    + (e instanceof InvalidClassException refused && what.equals(refused.classname)
-                                            ? OWN_WORKERS_ONLY_HINT
-                                            : ""))
-                            .orElse("cannot be read by this program: " + e),
-                    e);
+        } catch (UnreadableResultException e) {
+            future.fail(e.toFailure());
+        } catch (IOException e) {
+            future.fail(new TaskFailed(
+                    "the task's result of " + local.length() + " bytes cannot be read from its file: " + e.getMessage(),
+                    e));
+        } finally {
+            local.delete();
         }
     }
 
-    private Throwable thrown(TaskFuture<?> future, ResultEntry result) {
+    private @Nullable Object read(byte[] bytes, boolean isTrusted, TaskFuture<?> future)
+            throws UnreadableResultException {
+        return deserializer.read(new ByteArrayInputStream(bytes), bytes.length, isTrusted, future);
+    }
+
+    private Throwable thrown(TaskFuture<?> future, ResultEntry result, boolean isTrusted) {
         String why = "";
         if (result.value != null) {
             try {
-                if (read(result.value, isOwn(result), future) instanceof Throwable thrown) {
+                if (read(result.value, isTrusted, future) instanceof Throwable thrown) {
                     return thrown;
                 }
             } catch (UnreadableResultException e) {

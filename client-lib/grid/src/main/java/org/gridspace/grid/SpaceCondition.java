@@ -11,8 +11,9 @@ import org.gridspace.failure.GridException;
 import org.gridspace.failure.LeaseExpired;
 
 /**
- * A {@link Condition} of a distributed lock. The space releases the lock, keeps the thread's request waiting and then
- * queues it for the lock again; the thread only waits for the reply. Thread-safe.
+ * A {@link Condition} of a distributed lock. When a thread awaits the condition, the space releases the lock, holds the
+ * thread's request until the wait ends, and then queues the request for the lock again. The thread itself only waits
+ * for the reply. Thread-safe.
  */
 final class SpaceCondition implements Condition {
     private static final long FOREVER = Long.MAX_VALUE;

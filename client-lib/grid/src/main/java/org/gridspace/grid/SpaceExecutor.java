@@ -14,10 +14,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.gridspace.failure.GridException;
 import org.gridspace.task.GridCallable;
+import org.gridspace.task.GridFunction;
 import org.gridspace.task.GridRunnable;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +101,26 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     @Override
     public <T extends @Nullable Object> Stream<GridFuture<T>> submitAll(Stream<? extends GridCallable<T>> tasks) {
         var completed = new CompletedTaskSpliterator<T>(tasks.spliterator(), task -> send(future(task)));
+        master.progress().expect(completed::unsubmitted);
         return StreamSupport.stream(completed, false).onClose(tasks::close).onClose(completed::cancel);
+    }
+
+    @Override
+    public <T extends @Nullable Object, R extends @Nullable Object> Mapping<R> map(
+            Stream<T> elements, GridFunction<? super T, ? extends R> function) {
+        MapJobContext target =
+                master.mapTarget((batch, maxRetries) -> send(future(batch).withMaxRetries(maxRetries)));
+        return new LazyMapping<>(target, elements, function);
+    }
+
+    @Override
+    public <T extends @Nullable Object> Supplier<T> broadcast(T value) {
+        return master.broadcast(value);
+    }
+
+    @Override
+    public <T extends @Nullable Object> Supplier<T> perProcess(GridCallable<? extends T> factory) {
+        return master.perProcess(Objects.requireNonNull(factory));
     }
 
     @Override

@@ -46,8 +46,8 @@ final class SpaceLock implements GridLock {
 
     private static String checkName(String name) {
         if (name.isEmpty() || name.length() > RequestLimits.LOCK_NAME) {
-            throw new IllegalArgumentException(
-                    "a name must have 1 to " + RequestLimits.LOCK_NAME + " characters, but has " + name.length());
+            throw new IllegalArgumentException("the name of a lock or condition must have 1 to "
+                    + RequestLimits.LOCK_NAME + " characters, but has " + name.length());
         }
         return name;
     }

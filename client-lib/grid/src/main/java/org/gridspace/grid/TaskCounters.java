@@ -5,13 +5,12 @@ import org.gridspace.job.ResultEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the submitted, failed and cancelled tasks of a job. The number of successful tasks is derived from the others,
- * so counting them costs nothing. Thread-safe.
+ * Counts the submitted, failed and cancelled tasks of a job. The number of successful tasks is computed from these
+ * counts and the number of unfinished tasks, so a successful task updates no counter when it finishes. Thread-safe.
  */
 final class TaskCounters {
     private static final String RETURNED = ResultEntry.Kind.RETURNED.toString();
     private static final String STORED = ResultEntry.Kind.STORED.toString();
-    private static final String CANCELLED = ResultEntry.Kind.CANCELLED.toString();
 
     private final AtomicInteger submitted = new AtomicInteger();
     private final AtomicInteger failed = new AtomicInteger();
@@ -41,13 +40,6 @@ final class TaskCounters {
 
     static boolean hasReturned(@Nullable String kind) {
         return RETURNED.equals(kind) || STORED.equals(kind);
-    }
-
-    /** Counts a result of the given kind. */
-    void recordResult(@Nullable String kind) {
-        if (!hasReturned(kind)) {
-            (CANCELLED.equals(kind) ? cancelled : failed).incrementAndGet();
-        }
     }
 
     /** Returns the current counts, given the number of unfinished tasks. */

@@ -17,8 +17,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.job.ResultEntry;
 import org.gridspace.task.StageTask;
 import org.gridspace.task.TaskProgress;
+import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +45,12 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
     private final boolean fixed;
     private final V fixedValue;
     private volatile @Nullable Object body; // cleared when the task finishes
+    private volatile @Nullable Throwable failure;
     private volatile boolean local;
+    private int maxRetries = Integer.MAX_VALUE; // set before the task is submitted
+    private boolean holdsRandom; // confined to the submitting thread
+    private long resultBytes; // set before the future is completed, as is the next field
+    private @Nullable String resultKind;
     private volatile int number = -1;
     private volatile @Nullable TaskStatusReader statusReader;
     private volatile @Nullable String worker;
@@ -89,6 +96,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         loader = like.loader;
         fixed = like.fixed;
         fixedValue = like.fixedValue;
+        number = like.number;
     }
 
     /** Returns a detached future for reading a result that may not be accepted. */
@@ -98,7 +106,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
 
     private static Class<?> programOf(Object task) {
         Object stage = task instanceof StageTask.Composed composed ? composed.first() : task;
-        return (stage instanceof StageTask plain ? plain.function() : stage).getClass();
+        return (stage instanceof StageTask plain ? plain.function() : MapBatch.functionOf(stage)).getClass();
     }
 
     private static ClassLoader loaderOf(Object task) {
@@ -144,6 +152,46 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
     TaskFuture<V> local() {
         local = true;
         return this;
+    }
+
+    /** Limits the retries of the task below what the job allows. Returns this future. */
+    TaskFuture<V> withMaxRetries(int most) {
+        maxRetries = most;
+        return this;
+    }
+
+    int maxRetries() {
+        return maxRetries;
+    }
+
+    void setHoldsRandom(boolean holds) {
+        holdsRandom = holds;
+    }
+
+    /** Returns whether the submitted task holds a random number generator that is reseeded by task number. */
+    boolean holdsRandom() {
+        return holdsRandom;
+    }
+
+    /** Records the kind and the serialized size of the worker's result with which this future is about to be completed. */
+    void setResult(@Nullable String kind, long bytes) {
+        resultKind = kind;
+        resultBytes = bytes;
+    }
+
+    /** Returns whether a worker's result of the given kind has completed this future. */
+    boolean hasResult(ResultEntry.Kind kind) {
+        return kind.toString().equals(resultKind);
+    }
+
+    /** Returns whether the failure of this future was thrown by the task's own code, and not caused by the grid. */
+    boolean hasTaskThrown() {
+        return local || hasResult(ResultEntry.Kind.THREW);
+    }
+
+    /** Returns the serialized size of the finished task's result, or 0 if it has none. */
+    long resultBytes() {
+        return resultBytes;
     }
 
     /** Forwards queries and cancellation to the given task, which does the actual work. */
@@ -195,7 +243,14 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
 
     /** Completes this future with the exception that made the task fail. */
     void fail(Throwable cause) {
+        failure = cause;
         setException(cause);
+    }
+
+    /** Returns the exception that was passed to {@link #fail}, or null. Unlike {@link #get}, runs none of its code. */
+    @Nullable
+    Throwable failure() {
+        return failure;
     }
 
     /**
@@ -380,12 +435,12 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
                 Thread.currentThread().interrupt();
                 completeExceptionally(e); // cannot happen: the future is done
             } catch (ExecutionException e) {
-                completeExceptionally(failure(Objects.requireNonNull(e.getCause())));
+                completeExceptionally(wrapped(Objects.requireNonNull(e.getCause())));
             }
         }
 
         /** Returns the cause, wrapped if it is of a type that has a special meaning to {@code CompletableFuture}. */
-        private Throwable failure(Throwable cause) {
+        private Throwable wrapped(Throwable cause) {
             return cause instanceof CancellationException || cause instanceof CompletionException
                     ? new CompletionException(cause)
                     : cause;

@@ -1,6 +1,6 @@
 package org.gridspace.grid;
 
-import java.io.PrintStream;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -23,14 +23,16 @@ import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.job.ResultEntry;
+import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.WithheldNames;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the output of a job's tasks from the space and shows it in the master. Thread-safe.
  *
- * <p>{@value #PENDING} takes are always outstanding, so the lines of long tasks arrive while the tasks run. A task's
- * last output enters the space just before its result, and replies arrive in the order in which the space sent them.
- * When a result has arrived, its output has therefore either arrived too or is still in the space, from where
+ * <p>{@value #PENDING} take requests are always pending, so the lines of long tasks arrive while the tasks run. A
+ * task's last output enters the space just before its result, and replies arrive in the order in which the space sent
+ * them. When a result has arrived, its output has therefore either arrived too or is still in the space, from where
  * {@link #complete} fetches it. No request is made for a task that printed nothing. Lines are shown by a thread that
  * exits when it is idle.
  */
@@ -40,6 +42,7 @@ final class TaskOutputCollector {
     private static final int MAX_CHARACTERS = 1 << 20;
     private static final int SHORT_NAME = 8;
     private static final int MAX_CLEARED = 1_000;
+    private static final int MAX_NOTICES = 1_000;
     private static final long RETRY_MILLIS = 500;
     private static final long FETCH_SECONDS = 10;
     private static final long READING_SECONDS = 1;
@@ -49,7 +52,7 @@ final class TaskOutputCollector {
     private final UUID job;
     private final String name;
     private final TaskOutput mode;
-    private final PrintStream out;
+    private final StatusLine out;
     private final JobLogWriter log;
     private final Set<PendingMatch<OutputEntry>> pending = ConcurrentHashMap.newKeySet();
     /**
@@ -59,6 +62,9 @@ final class TaskOutputCollector {
     private final Map<Attempt, CompletableFuture<@Nullable Void>> ended = new ConcurrentHashMap<>();
 
     private final Queue<ReceivedOutput> arrived = new ConcurrentLinkedQueue<>(); // in the order sent by the space
+    /** The hash codes of the shown lines about withheld names and changed copies. Guarded by this. */
+    private final Set<Integer> notices = new HashSet<>();
+
     private final IntFunction<@Nullable TaskFuture<?>> futures;
     private final ThreadPoolExecutor display;
     private volatile boolean printed;
@@ -75,7 +81,7 @@ final class TaskOutputCollector {
      * Creates the collector for one job.
      *
      * @param futures returns the future of an unfinished task by its number
-     * @param out the stream to which lines are printed
+     * @param out prints the lines, above the progress bar if there is one
      * @param log stores the lines for inspection clients
      */
     TaskOutputCollector(
@@ -84,7 +90,7 @@ final class TaskOutputCollector {
             String name,
             TaskOutput mode,
             IntFunction<@Nullable TaskFuture<?>> futures,
-            PrintStream out,
+            StatusLine out,
             JobLogWriter log) {
         this.futures = futures;
         this.client = client;
@@ -129,7 +135,7 @@ final class TaskOutputCollector {
         }
         PendingMatch<OutputEntry> match = client.take(OutputEntry.template(job), Long.MAX_VALUE);
         pending.add(match);
-        match.future().whenComplete((found, failure) -> onTakeCompleted(match, found));
+        match.future().whenComplete((found, failure) -> onTakeCompleted(match, found, failure));
         if (stopped) {
             match.withdraw();
         }
@@ -140,7 +146,8 @@ final class TaskOutputCollector {
      *
      * @param found the reply, or null if the request failed
      */
-    private void onTakeCompleted(PendingMatch<OutputEntry> match, @Nullable Optional<OutputEntry> found) {
+    private void onTakeCompleted(
+            PendingMatch<OutputEntry> match, @Nullable Optional<OutputEntry> found, @Nullable Throwable failure) {
         pending.remove(match);
         if (found != null && found.isPresent()) {
             OutputEntry entry = found.get();
@@ -149,6 +156,8 @@ final class TaskOutputCollector {
                 show();
                 requestOutput();
             });
+        } else if (UnusableEntryDetector.caused(failure)) {
+            display.execute(this::requestOutput);
         } else if (!stopped && !client.isClosed()) {
             CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, display)
                     .execute(this::requestOutput);
@@ -223,7 +232,7 @@ final class TaskOutputCollector {
             return false;
         } catch (ExecutionException | TimeoutException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot fetch the output of task " + number + " of job " + name, e);
-            return false;
+            return UnusableEntryDetector.caused(e);
         }
     }
 
@@ -237,10 +246,18 @@ final class TaskOutputCollector {
             log.add(next.entry().number + " " + worker + " ", text);
             if (mode == TaskOutput.SHOWN) {
                 String heading = "[" + name + " " + next.entry().number + " @" + worker + "] ";
-                out.print(text.lines().map(line -> heading + line + "\n").collect(Collectors.joining()));
-                out.flush();
+                out.print(text.lines()
+                        .filter(line -> !isRepeatedNotice(line))
+                        .map(line -> heading + line + "\n")
+                        .collect(Collectors.joining()));
             }
         }
+    }
+
+    /** Returns whether another sandbox process has already reported the same withheld name or changed copy. */
+    private boolean isRepeatedNotice(String line) {
+        return (line.startsWith(WithheldNames.NOTICE) || line.startsWith(TaskEnvelope.CHANGE_WARNING))
+                && (notices.size() < MAX_NOTICES ? !notices.add(line.hashCode()) : notices.contains(line.hashCode()));
     }
 
     /**

@@ -40,7 +40,7 @@ final class TaskStatusReader {
     /** Returns the number of attempt markers of the task. Throws the same exceptions as {@link GridFuture#attempts}. */
     int attempts(int task) {
         try {
-            MatchSet markers = new RemoteSpace(client.address())
+            MatchSet markers = new RemoteSpace(client.address(), null, client.identity())
                     .contents(List.of(TaskAttempt.template(job, task)), null, TIMEOUT_MILLIS, MAX_ATTEMPT_MARKERS);
             int count = 0;
             while (markers.next() != null) {

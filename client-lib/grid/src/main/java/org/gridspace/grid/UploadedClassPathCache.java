@@ -10,8 +10,8 @@ import org.gridspace.grid.ClassPathHashCache.Fingerprint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which jars and folders of the program the space's hosts already have. All jobs of a grid share it, so a job
- * does not repeat the checks that the previous job has just made. Thread-safe.
+ * Tracks which jars and folders of the program, and which of its system properties, the space's hosts already have. All
+ * jobs of a grid share it, so a job does not repeat the checks that the previous job has just made. Thread-safe.
  */
 final class UploadedClassPathCache {
     /**
@@ -22,42 +22,71 @@ final class UploadedClassPathCache {
 
     private static final int MAX_ENTRIES = 5_000;
 
-    private final ClassPathHashCache hashCache = ClassPathHashCache.ofUser();
-    private final Map<Fingerprint, Confirmation> confirmations = new ConcurrentHashMap<>();
+    private final ClassPathHashCache hashCache;
+    private final Map<Fingerprint, UploadedClassPathEntry> entries = new ConcurrentHashMap<>();
+    private final Map<Map<String, String>, UploadedClassPathEntry.Encrypted> properties = new ConcurrentHashMap<>();
+    private final Map<BlobReference, Long> confirmedNanos = new ConcurrentHashMap<>();
 
-    private record Confirmation(BlobReference stored, long nanos) {}
+    UploadedClassPathCache() {
+        this(ClassPathHashCache.ofUser());
+    }
+
+    UploadedClassPathCache(ClassPathHashCache hashCache) {
+        this.hashCache = hashCache;
+    }
 
     /** Returns the stored copy of a class path entry, or null if none is known or the hosts no longer have it. */
     @Nullable
-    BlobReference find(@Nullable Fingerprint place, Pieces hosts) {
+    UploadedClassPathEntry find(@Nullable Fingerprint place, Pieces hosts) {
         if (place == null) {
             return null;
         }
-        Confirmation last = confirmations.get(place);
-        if (last != null && System.nanoTime() - last.nanos() < FRESH_NANOS) {
-            return last.stored();
-        }
-        BlobReference known = last == null ? hashCache.find(place) : last.stored();
-        if (known == null || !isStored(known, hosts)) {
+        UploadedClassPathEntry last = entries.get(place);
+        UploadedClassPathEntry known = last == null ? hashCache.find(place) : last;
+        if (known == null || !known.blobs().stream().allMatch(blob -> isStored(blob, hosts))) {
+            entries.remove(place);
             return null;
         }
-        if (confirmations.size() >= MAX_ENTRIES) {
-            confirmations.clear();
-        }
-        confirmations.put(place, new Confirmation(known, System.nanoTime()));
+        put(entries, place, known);
         return known;
     }
 
-    private static boolean isStored(BlobReference stored, Pieces hosts) {
+    /** Records that a class path entry has been uploaded. */
+    void put(@Nullable Fingerprint place, UploadedClassPathEntry stored) {
+        hashCache.put(place, stored);
+    }
+
+    /** Returns the stored copy of these system properties, or null if none is known or the hosts no longer have it. */
+    UploadedClassPathEntry.@Nullable Encrypted findProperties(Map<String, String> values, Pieces hosts) {
+        UploadedClassPathEntry.Encrypted known = properties.get(values);
+        return known != null && isStored(known.blob(), hosts) ? known : null;
+    }
+
+    /** Records that system properties have been uploaded. They are never cached on disk. */
+    void putProperties(Map<String, String> values, UploadedClassPathEntry.Encrypted stored) {
+        put(properties, values, stored);
+    }
+
+    private boolean isStored(BlobReference stored, Pieces hosts) {
+        Long last = confirmedNanos.get(stored);
+        if (last != null && System.nanoTime() - last < FRESH_NANOS) {
+            return true;
+        }
         try {
-            return hosts.renew(stored);
+            boolean isStored = hosts.renew(stored);
+            if (isStored) {
+                put(confirmedNanos, stored, System.nanoTime());
+            }
+            return isStored;
         } catch (IOException e) {
             return false; // the upload will report the error
         }
     }
 
-    /** Records that a class path entry has been uploaded. */
-    void put(@Nullable Fingerprint place, BlobReference stored) {
-        hashCache.put(place, stored);
+    private static <K, V> void put(Map<K, V> map, K key, V value) {
+        if (map.size() >= MAX_ENTRIES) {
+            map.clear();
+        }
+        map.put(key, value);
     }
 }

@@ -13,21 +13,16 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.gridspace.code.CodeJar;
 import org.gridspace.job.CodeEntry;
-import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.travel.allow.TaskCodeClasses;
 
 /**
  * Tracks which jars of a job have already been written to the space. Tasks that use the same classes share a jar, and
- * each jar contains the job's resources. Guarded by its {@link JobSender}, except for {@link #classNames}, which is
+ * each jar contains the job's resources. Guarded by its {@link JobEntryWriter}, except for {@link #classNames}, which is
  * thread-safe.
  */
 final class UploadedJars {
     private static final String CLASS = ".class";
-    /**
-     * The classes of this package instantiate any class that a stream names. That is acceptable in a sandbox, but never
-     * in the master.
-     */
-    private static final String DESERIALIZER_PACKAGE = "org/gridspace/parcel/";
-
     private static final int HEADER = 8;
     private static final int VERSIONS_BEFORE_JAVA = 44;
 
@@ -54,22 +49,24 @@ final class UploadedJars {
         return pieces;
     }
 
-    /** Returns a live, growing set of the binary names of all registered classes that are allowed in results. */
+    /** Returns a live, growing set of the binary names of the classes that the registered jars contain or name. */
     Set<String> classNames() {
         return classNames;
     }
 
     /** Returns the oldest Java feature version that can load all classes of a registered jar. */
     int requiredJavaVersion(CodeJar jar) {
-        return javaVersions.getOrDefault(jar.sha256(), LaterTaskEntry.USUAL);
+        return javaVersions.getOrDefault(jar.sha256(), QueuedTaskEntry.OLDEST_JAVA);
     }
 
     private void recordClasses(CodeJar jar) {
-        int newest = LaterTaskEntry.USUAL;
+        int newest = QueuedTaskEntry.OLDEST_JAVA;
         try (var in = new ZipInputStream(new ByteArrayInputStream(jar.bytes()))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 String name = entry.getName();
-                if (name.endsWith(CLASS) && !name.startsWith(DESERIALIZER_PACKAGE)) {
+                if (name.equals(TaskCodeClasses.FILE)) {
+                    classNames.addAll(TaskCodeClasses.decode(in.readAllBytes()).named());
+                } else if (name.endsWith(CLASS)) {
                     newest = Math.max(newest, requiredJavaVersion(in.readNBytes(HEADER)));
                     classNames.add(
                             name.substring(0, name.length() - CLASS.length()).replace('/', '.'));

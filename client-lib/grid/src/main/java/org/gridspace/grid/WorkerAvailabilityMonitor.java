@@ -1,6 +1,5 @@
 package org.gridspace.grid;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,16 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.FoundMember;
-import org.gridspace.discovery.GridDiscovery;
-import org.gridspace.discovery.GridNetwork;
-import org.gridspace.discovery.GridSearch;
 import org.gridspace.discovery.MemberInfo;
-import org.gridspace.discovery.WaitLimit;
-import org.gridspace.failure.GridUnavailable;
-import org.gridspace.job.JobNeeds;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.vocabulary.Timeout;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Logs a warning when no worker of the grid meets the requirements of a job's tasks. A separate thread polls the
@@ -27,15 +19,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class WorkerAvailabilityMonitor {
     private static final System.Logger LOG = System.getLogger(WorkerAvailabilityMonitor.class.getName());
-    private static final Duration TRACKER_TIMEOUT = Duration.ofSeconds(5);
+
     private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long FAST_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long SLOW_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final long workerWaitNanos = Timeout.WORKER_WAIT.nanos();
-    private final GridNetwork network;
+    private final WorkerDirectory directory;
     private final String owner;
     private final Set<Requirement> watched = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean hadOnlyOldWorkers;
+    private List<MemberInfo> recent = List.of(); // guarded by this, as is the next field
+    private long recentAtNanos = System.nanoTime() - RECENT_NANOS;
 
     /** A requirement that tasks place on workers. */
     interface Requirement {
@@ -48,8 +46,8 @@ final class WorkerAvailabilityMonitor {
      *
      * @param owner the owner of the tasks, as named in their entries
      */
-    WorkerAvailabilityMonitor(GridNetwork network, String owner) {
-        this.network = network;
+    WorkerAvailabilityMonitor(WorkerDirectory directory, String owner) {
+        this.directory = directory;
         this.owner = owner;
     }
 
@@ -58,36 +56,42 @@ final class WorkerAvailabilityMonitor {
         needed(job, new JavaVersionRequirement(java, sandbox, owner));
     }
 
-    /**
-     * Starts checking for workers with the given sandbox level that also meet {@code needs}, which is null unless the
-     * job's tasks are assigned.
-     */
-    void needed(String job, @Nullable JobNeeds needs, SandboxDemand sandbox) {
-        needed(job, new WorkerRequirement(needs, sandbox, owner));
+    /** Records the members that the grid had when the program connected. */
+    void setFirstMembers(List<FoundMember> members) {
+        List<MemberInfo> workers = TrackerWorkerDirectory.workersAmong(members);
+        hadOnlyOldWorkers = !workers.isEmpty()
+                && workers.stream().map(MemberInfo::attributes).noneMatch(WorkerRequirement::isCurrent);
     }
 
-    /** Returns the workers that a tracker currently knows; empty if no tracker responds. */
-    List<MemberInfo> workers() {
-        try (GridSearch search = GridSearch.open(network, WaitLimit.of(TRACKER_TIMEOUT))) {
-            return workers(search.members());
-        } catch (GridUnavailable e) {
-            return List.of();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return List.of();
+    /** Returns whether the grid had workers when the program connected, and none of them could take its tasks. */
+    boolean hadOnlyOldWorkers() {
+        return hadOnlyOldWorkers;
+    }
+
+    /** Like {@link #workers}, but the answer may be two seconds old. */
+    synchronized List<MemberInfo> recentWorkers() {
+        if (System.nanoTime() - recentAtNanos >= RECENT_NANOS) {
+            recent = workers();
+            recentAtNanos = System.nanoTime();
         }
+        return recent;
     }
 
-    private void needed(String job, Requirement needed) {
+    /** Returns the workers that are currently known. */
+    List<MemberInfo> workers() {
+        return directory.workers();
+    }
+
+    /** Starts checking for a worker that meets the requirement. */
+    void needed(String job, Requirement needed) {
         if (watched.add(needed)) {
             DaemonThreads.start("gridspace-lookout", () -> monitor(job, needed));
         }
     }
 
     private void monitor(String job, Requirement needed) {
-        try (GridDiscovery discovery = GridDiscovery.open(network)) {
-            discovery.awaitTracker(TRACKER_TIMEOUT);
-            watch(job, needed, discovery);
+        try {
+            directory.poll(polled -> watch(job, needed, polled));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // not expected; the thread exits
         } finally {
@@ -95,12 +99,12 @@ final class WorkerAvailabilityMonitor {
         }
     }
 
-    private void watch(String job, Requirement needed, GridDiscovery discovery) {
+    private void watch(String job, Requirement needed, WorkerDirectory polled) {
         long start = System.nanoTime();
         Optional<String> lastWarning = Optional.empty();
         boolean met = false;
         for (long age = 0; age < Math.max(WATCH_NANOS, 2 * workerWaitNanos); age = System.nanoTime() - start) {
-            List<MemberInfo> workers = workers(discovery.members());
+            List<MemberInfo> workers = polled.workers();
             boolean isConclusive = !workers.isEmpty() || age > workerWaitNanos && !met; // a stopped grid is empty too
             Optional<String> now = isConclusive ? needed.warningIfUnmet(job, workers) : lastWarning;
             if (!now.equals(lastWarning)) {
@@ -110,12 +114,5 @@ final class WorkerAvailabilityMonitor {
             lastWarning = now;
             LockSupport.parkNanos(this, workers.isEmpty() ? FAST_POLL_NANOS : SLOW_POLL_NANOS);
         }
-    }
-
-    private static List<MemberInfo> workers(List<FoundMember> members) {
-        return members.stream()
-                .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.WORKER))
-                .toList();
     }
 }

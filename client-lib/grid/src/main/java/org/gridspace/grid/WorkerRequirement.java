@@ -5,18 +5,50 @@ import java.util.Map;
 import java.util.Optional;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.job.JobNeeds;
+import org.gridspace.job.OfferedJava;
+import org.gridspace.job.Owner;
 import org.gridspace.job.SandboxDemand;
+import org.gridspace.job.Scheduling;
+import org.gridspace.job.TaskQueues;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The sandbox level, labels, memory, slots and quorum that a job requires of workers. Immutable.
  *
- * @param needs the additional requirements, or null if the job's tasks are not assigned
+ * @param needs the additional requirements, or null unless the master assigns tasks to specific workers
  * @param sandbox the weakest acceptable sandbox level
  * @param owner the owner of the tasks, as named in their entries
+ * @param trusted the only workers that may run the tasks, or null if any may
  */
-record WorkerRequirement(@Nullable JobNeeds needs, SandboxDemand sandbox, String owner)
-        implements WorkerAvailabilityMonitor.Requirement {
+record WorkerRequirement(
+        @Nullable JobNeeds needs,
+        SandboxDemand sandbox,
+        String owner,
+        @Nullable TrustedWorkers trusted) implements WorkerAvailabilityMonitor.Requirement {
+
+    static WorkerRequirement of(JobOptions options, String owner, TrustedWorkers trusted) {
+        Scheduling scheduling = options.scheduling();
+        return new WorkerRequirement(
+                scheduling.isGranted() ? scheduling.needs() : null,
+                options.sandbox(),
+                owner,
+                trusted.isRequired() ? trusted : null);
+    }
+
+    /** Returns whether the worker with the given attributes currently takes tasks of the job for a Java version. */
+    boolean isMetNowBy(Map<String, String> worker, int java) {
+        return acceptsTasks(worker)
+                && isCurrent(worker)
+                && !worker.containsKey(JobNeeds.RESTING)
+                && (needs == null || needs.lackOf(worker).isEmpty())
+                && OfferedJava.of(worker).stream().anyMatch(offered -> offered.feature() >= java);
+    }
+
+    /** Returns whether a worker runs a release that can take this program's tasks. */
+    static boolean isCurrent(Map<String, String> worker) {
+        return worker.containsKey(TaskQueues.ATTRIBUTE);
+    }
+
     @Override
     public Optional<String> warningIfUnmet(String job, List<MemberInfo> workers) {
         List<Map<String, String>> fit = workers.stream()
@@ -27,6 +59,23 @@ record WorkerRequirement(@Nullable JobNeeds needs, SandboxDemand sandbox, String
         if (fit.isEmpty()) {
             return Optional.of(wait + "for a worker that runs this owner's tasks at the sandbox level " + sandbox
                     + " or above, but the grid has none");
+        }
+        fit = fit.stream().filter(WorkerRequirement::isCurrent).toList();
+        if (fit.isEmpty()) {
+            return Optional.of(
+                    wait
+                            + "because the workers run an earlier release than this program; upgrade the grid's services first, then the programs");
+        }
+        TrustedWorkers only = trusted;
+        if (only != null) {
+            fit = fit.stream()
+                    .filter(worker -> only.includes(Owner.of(worker.get(Owner.ATTRIBUTE))))
+                    .toList();
+        }
+        if (fit.isEmpty()) {
+            return Optional.of(
+                    wait
+                            + "for a trusted worker, but the grid has none; start a worker of this program's owner, or name another owner with JobOptions.Builder.trust");
         }
         return needs == null ? Optional.empty() : needs.unmetBy(fit).map(why -> wait + why);
     }

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Announces a job's owner, priority and requirements to workers. It is written before the job's {@link JobEntry}. In a
  * template, null fields match any value.
+ *
+ * @deprecated Only masters of the previous release use this class; see {@link JobSpecEntry}.
  */
+@Deprecated
 @Internal
 public class AnnouncementEntry implements Entry {
     private static final long serialVersionUID = 1L;

@@ -2,10 +2,16 @@ package org.gridspace.job;
 
 import org.gridspace.annotation.Internal;
 import org.gridspace.keys.JoinToken;
+import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
-/** A result that its worker has signed. Used for quorums in a grid with credentials. */
+/**
+ * A result that its worker has signed. Used for quorums in a grid with credentials.
+ *
+ * @deprecated Only masters of the previous release use this class; see {@link TaskResultEntry}.
+ */
+@Deprecated
 @Internal
 public class AttestedResultEntry extends ResultEntry {
     private static final long serialVersionUID = 1L;
@@ -18,7 +24,12 @@ public class AttestedResultEntry extends ResultEntry {
 
     /** Returns a copy of the result signed by this process, or the result itself if the process has no credentials. */
     public static ResultEntry of(ResultEntry result) {
-        byte[] attestation = Owner.attest(words(result));
+        return of(result, ProcessCredentials.ofProcess());
+    }
+
+    /** Returns a copy of the result that is signed with the credentials, or the result itself if they are null. */
+    public static ResultEntry of(ResultEntry result, @Nullable MemberCredentials credentials) {
+        byte[] attestation = Owner.attest(credentials, words(result));
         if (attestation == null) {
             return result;
         }

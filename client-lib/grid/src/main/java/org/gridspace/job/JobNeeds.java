@@ -15,7 +15,7 @@ import org.gridspace.annotation.Internal;
 /**
  * The requirements that a job places on the workers that run it. Immutable.
  *
- * @param labels the labels that a worker must all have
+ * @param labels the required labels; a worker must have all of them
  * @param memoryBytes the minimum heap size of a task in bytes, or 0 for any size
  * @param slots the number of worker slots that each task occupies, at least 1
  * @param quorum the number of owners whose workers must agree on each result, from 1 to 9

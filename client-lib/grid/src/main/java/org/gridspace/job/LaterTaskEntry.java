@@ -6,13 +6,16 @@ import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queued task that requires a worker with newer features or a newer Java version. This is the case if the task uses
- * the program's class path, which workers of earlier releases do not support, if it is compiled for a Java version
- * later than {@value #USUAL}, or if it uses inputs.
+ * A queued task that requires a worker with newer features or a newer Java version. This applies to tasks that use
+ * inputs, tasks that are compiled for a Java version later than {@value #USUAL}, and tasks that use the program's class
+ * path, which workers of earlier releases do not support.
  *
  * <p>The other fields are the same as in {@link TaskEntry}. This class is deliberately not a subclass, so that a worker
  * that does not understand these requirements never takes such a task. In a template, null fields match any value.
+ *
+ * @deprecated Only masters of the previous release use this class; see {@link QueuedTaskEntry}.
  */
+@Deprecated
 @Internal
 public class LaterTaskEntry implements Entry {
     private static final long serialVersionUID = 1L;

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public class LogEntry implements Entry {
+    /** The number of log entries in a space above which any master may remove the oldest: 64 MiB if all are full. */
+    public static final int MAX_PER_SPACE = 4_096;
+
     private static final long serialVersionUID = 1L;
 
     /** The ID of the job. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A worker's offer to run the tasks of a job, with its current capacity and performance. The worker rewrites it every
- * second while the offer stands. In a template, null fields match any value.
+ * second while the offer is valid. In a template, null fields match any value.
  */
 @Internal
 public class OfferEntry implements Entry {

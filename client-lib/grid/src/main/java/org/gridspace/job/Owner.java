@@ -44,14 +44,20 @@ public record Owner(String key, String name) {
                         .replaceAll("_");
     }
 
-    /**
-     * Returns the owner of this process.
-     *
-     * @param id the public identifier of the process's owner secret; used only without credentials
-     */
+    /** Returns the owner of this process's default credentials; see {@link #of(MemberCredentials, String)}. */
+    @Deprecated
     public static Owner here(String id) {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
-        return keys == null ? new Owner(id, user()) : of(keys.member());
+        return of(ProcessCredentials.ofProcess(), id);
+    }
+
+    /**
+     * Returns the owner of the given credentials.
+     *
+     * @param credentials null in an unsecured grid
+     * @param id the public identifier of the user's secret; used only without credentials
+     */
+    public static Owner of(@Nullable MemberCredentials credentials, String id) {
+        return credentials == null ? new Owner(id, user()) : of(credentials.member());
     }
 
     private static String user() {
@@ -66,18 +72,29 @@ public record Owner(String key, String name) {
         return new Owner(member.owner(), member.owner());
     }
 
-    /** Signs a text with this process's credentials. Returns null if the process has none. */
+    /** Signs a text with this process's default credentials. Returns null if the process has none. */
+    @Deprecated
     public static byte @Nullable [] attest(String words) {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
-        return keys == null ? null : Attestation.sign(keys, words);
+        return attest(ProcessCredentials.ofProcess(), words);
+    }
+
+    /** Signs a text. Returns null if there are no credentials. */
+    public static byte @Nullable [] attest(@Nullable MemberCredentials credentials, String words) {
+        return credentials == null ? null : Attestation.sign(credentials, words);
+    }
+
+    /** Like {@link #behind(MemberCredentials, String, byte[], Owner)}, with this process's default credentials. */
+    @Deprecated
+    public static Owner behind(String words, byte @Nullable [] attestation, Owner claimed) {
+        return behind(ProcessCredentials.ofProcess(), words, attestation, claimed);
     }
 
     /**
      * Returns the owner who signed a text, or {@link #UNPROVEN} if the signature is missing or invalid. Without
      * credentials, returns the claimed owner.
      */
-    public static Owner behind(String words, byte @Nullable [] attestation, Owner claimed) {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+    public static Owner behind(
+            @Nullable MemberCredentials keys, String words, byte @Nullable [] attestation, Owner claimed) {
         if (keys == null) {
             return claimed;
         }
@@ -96,12 +113,18 @@ public record Owner(String key, String name) {
         return halves.length == 2 ? new Owner(halves[0], halves[1]) : UNPROVEN;
     }
 
-    /**
-     * Returns this owner without an unverified display name. In a grid with credentials, the name is replaced by the
-     * key; otherwise the owner is returned unchanged.
-     */
+    /** Like {@link #byKey(MemberCredentials)}, with this process's default credentials. */
+    @Deprecated
     public Owner byKey() {
-        return ProcessCredentials.ofProcess() == null ? this : new Owner(key, key);
+        return byKey(ProcessCredentials.ofProcess());
+    }
+
+    /**
+     * Returns this owner without an unverified display name. With credentials, the name is replaced by the key; otherwise
+     * the owner is returned unchanged.
+     */
+    public Owner byKey(@Nullable MemberCredentials credentials) {
+        return credentials == null ? this : new Owner(key, key);
     }
 
     /**

@@ -1,30 +1,23 @@
 package org.gridspace.job;
 
+import static org.gridspace.job.SymmetricKey.part;
+
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.UUID;
-import javax.crypto.AEADBadTagException;
-import javax.crypto.Cipher;
-import javax.crypto.Mac;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.gridspace.annotation.Internal;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.PrivateFiles;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.CredentialsDirectory;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
@@ -39,31 +32,27 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class OwnerSecret {
     private static final int BYTES = 32;
-    private static final String MAC = "HmacSHA256";
-    private static final int NONCE = 12;
-    private static final int TAG_BITS = 128;
 
-    private final SecretKeySpec key;
+    private final SymmetricKey key;
     private final String owner;
 
-    /**
-     * An initialized {@code Mac} for each thread, because looking up the algorithm takes longer than computing a short
-     * code.
-     */
-    private final ThreadLocal<Mac> macs = ThreadLocal.withInitial(this::newMac);
-
     private OwnerSecret(byte[] secret) {
-        key = new SecretKeySpec(secret, MAC);
-        owner = HexFormat.of().formatHex(mac("owner", new byte[0]), 0, 16);
+        key = new SymmetricKey(secret);
+        owner = key.name("owner");
     }
 
     /**
-     * Returns the path of the user's secret. In a grid with credentials, this is the secret that the certificate
+     * Returns the path of an identity's secret. In a grid with credentials, this is the secret that the certificate
      * authority issues to all members of an owner.
      */
-    public static Path defaultFile() {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+    public static Path file(Identity identity) {
+        MemberCredentials keys = identity.credentials();
         return keys == null ? localFile() : keys.folder().path().resolve(CredentialsDirectory.OWNER);
+    }
+
+    /** Returns the path of the secret that belongs to the default credentials of the process. */
+    public static Path defaultFile() {
+        return file(ProcessCredentials.identity());
     }
 
     /**
@@ -135,7 +124,7 @@ public final class OwnerSecret {
 
     /** Returns the authentication code of a job, which covers its ID, owner and required sandbox level. */
     public byte[] proof(JobEntry job) {
-        return mac("job", id(job.job), text(job.owner), text(job.sandbox));
+        return key.mac("job", id(job.job), part(job.owner), part(job.sandbox));
     }
 
     /**
@@ -143,33 +132,31 @@ public final class OwnerSecret {
      * code hash and serialized bytes.
      */
     public byte[] proof(TaskEntry task) {
-        return mac(
+        return key.mac(
                 "task",
                 id(task.job),
-                text(task.number + " " + task.subtask + " " + task.parent + " " + task.root + " " + task.depth),
-                text(task.owner),
-                text(task.sandbox),
-                text(task.code),
-                bytes(task.task));
+                part(task.number + " " + task.subtask + " " + task.parent + " " + task.root + " " + task.depth),
+                part(task.owner),
+                part(task.sandbox),
+                part(task.code),
+                part(task.task));
     }
 
     /** Returns the authentication code of a credit entry, which covers the creditor, the amount and the time. */
     public byte[] proof(ThanksEntry thanks) {
-        return mac("thanks", text(thanks.giver), text(thanks.millis + " " + thanks.atMillis));
+        return key.mac("thanks", part(thanks.giver), part(thanks.millis + " " + thanks.atMillis));
     }
 
     /** Returns the authentication code of a result, which covers its job, task number and kind, and the given value. */
     byte[] proof(ResultEntry result, byte[] value) {
-        return mac("result", id(result.job), text(String.valueOf(result.number)), text(result.kind), value);
+        return key.mac("result", id(result.job), part(String.valueOf(result.number)), part(result.kind), value);
     }
 
     /**
      * Encrypts data so that only the holder of this secret can read it. The same input always gives the same output.
      */
     public byte[] seal(byte[] open) {
-        byte[] nonce = Arrays.copyOf(mac("nonce", open), NONCE);
-        byte[] sealed = cipher(Cipher.ENCRYPT_MODE, nonce, open, 0);
-        return ByteBuffer.allocate(NONCE + sealed.length).put(nonce).put(sealed).array();
+        return key.seal(open);
     }
 
     /**
@@ -178,24 +165,7 @@ public final class OwnerSecret {
      * @throws IllegalArgumentException if the data was not encrypted with this secret or has been modified
      */
     public byte[] open(byte[] sealed) {
-        if (sealed.length < NONCE) {
-            throw new IllegalArgumentException("the encrypted data is too short");
-        }
-        return cipher(Cipher.DECRYPT_MODE, Arrays.copyOf(sealed, NONCE), sealed, NONCE);
-    }
-
-    private byte[] cipher(int mode, byte[] nonce, byte[] bytes, int from) {
-        try {
-            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-            cipher.init(
-                    mode, new SecretKeySpec(mac("seal", new byte[0]), "AES"), new GCMParameterSpec(TAG_BITS, nonce));
-            return cipher.doFinal(bytes, from, bytes.length - from);
-        } catch (AEADBadTagException e) {
-            throw new IllegalArgumentException(
-                    "the data was encrypted with a different secret or has been modified", e);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("AES-GCM failed, although every Java platform must support it", e);
-        }
+        return key.open(sealed);
     }
 
     /** Returns whether the holder of this secret wrote the given job entry. */
@@ -208,43 +178,18 @@ public final class OwnerSecret {
         return task.proof != null && MessageDigest.isEqual(task.proof, proof(task));
     }
 
-    private byte[] mac(String purpose, byte[]... parts) {
-        Mac mac = macs.get();
-        mac.reset(); // in case the last use failed
-        mac.update(("gridspace " + purpose).getBytes(StandardCharsets.US_ASCII));
-        var length = ByteBuffer.allocate(Integer.BYTES);
-        for (byte[] part : parts) {
-            mac.update(length.putInt(0, part.length).array()); // the length prefix delimits the parts
-            mac.update(part);
-        }
-        return mac.doFinal();
-    }
-
-    private Mac newMac() {
-        try {
-            Mac mac = Mac.getInstance(MAC);
-            mac.init(key);
-            return mac;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform must support " + MAC, e);
-        }
+    /** Returns the key from which the keys of this user's jobs are derived in an unsecured grid. */
+    SymmetricKey key() {
+        return key;
     }
 
     private static byte[] id(@Nullable UUID id) {
-        return text(String.valueOf(id));
-    }
-
-    private static byte[] text(@Nullable String text) {
-        return text == null ? new byte[0] : text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static byte[] bytes(byte @Nullable [] bytes) {
-        return bytes == null ? new byte[0] : bytes;
+        return part(String.valueOf(id));
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof OwnerSecret that && Arrays.equals(key.getEncoded(), that.key.getEncoded());
+        return other instanceof OwnerSecret that && key.equals(that.key);
     }
 
     @Override

@@ -36,9 +36,11 @@ public class ResultEntry implements Entry {
         REFUSED,
         /**
          * The task returned a value that is too large for an entry. {@link ResultEntry#value} contains a reference to
-         * the value on the disks of the space's hosts.
+         * the value on the disks of the space's hosts, or in a file on the master's machine.
          */
         STORED;
+
+        private final String text = name().toLowerCase(Locale.ROOT);
 
         /**
          * Parses {@link ResultEntry#kind}. Returns empty for an unknown kind, which a newer version may have written.
@@ -55,7 +57,7 @@ public class ResultEntry implements Entry {
         /** Returns the name in lower case, as stored in the entry. */
         @Override
         public String toString() {
-            return name().toLowerCase(Locale.ROOT);
+            return text;
         }
     }
 

@@ -35,10 +35,12 @@ public enum SandboxDemand {
      */
     FULL;
 
+    private final String text = name().toLowerCase(Locale.ROOT);
+
     /** Returns the name as stored in entries: {@code process}, {@code jvm}, {@code os} or {@code full}. */
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return text;
     }
 
     /** Parses the output of {@link #toString}. Returns empty for any other text. */

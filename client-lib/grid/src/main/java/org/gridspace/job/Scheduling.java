@@ -51,6 +51,6 @@ public record Scheduling(
      * tasks from the queue.
      */
     public boolean isGranted() {
-        return picksWorkers || secondCopies || retries > 0 || deadline != null || !needs.equals(JobNeeds.NONE);
+        return picksWorkers || secondCopies || !needs.equals(JobNeeds.NONE);
     }
 }

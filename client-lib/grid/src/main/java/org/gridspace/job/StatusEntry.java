@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public class StatusEntry implements Entry {
+    /** The number of status entries in a space above which any master may remove those of the oldest finished jobs. */
+    public static final int MAX_PER_SPACE = 2_000;
+
     private static final long serialVersionUID = 1L;
 
     /** The ID of the job. */

@@ -4,8 +4,12 @@ import org.gridspace.annotation.Internal;
 
 /**
  * Defines the offset that is added to the Java version in {@link LaterTaskEntry#java} to mark a task that uses the
- * program's class path. It is declared here so that the fields of the entry class stay unchanged.
+ * program's class path. The offset is declared in this separate class so that the fields of the entry class stay
+ * unchanged.
+ *
+ * @deprecated Only masters of the previous release use this class; see {@link QueuedTaskEntry}.
  */
+@Deprecated
 @Internal
 public final class TaskJava {
     /**

@@ -2,7 +2,7 @@ package org.gridspace.job;
 
 import org.gridspace.annotation.Internal;
 
-/** Computes the lease duration of task entries, so that renewing them stays cheap for any number of tasks. */
+/** Computes the lease duration of task entries, so that renewing the leases stays cheap for any number of tasks. */
 @Internal
 public final class TaskLease {
     /**

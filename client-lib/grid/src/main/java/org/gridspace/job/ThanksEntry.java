@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A credit for the time that one owner's workers spent on the job of another owner. The job's master writes it. A
- * worker of the job's owner takes it and repays the time. In a template, null fields match any value.
+ * worker of the job's owner takes the entry and repays the time by favoring the tasks of the credited owner. In a
+ * template, null fields match any value.
  */
 @Internal
 public class ThanksEntry implements Entry {

@@ -34,7 +34,7 @@
  * declares its owner and its requirements.
  *
  * <p>The entries are plain values and are not thread-safe; {@link org.gridspace.job.OwnerSecret} is thread-safe. This
- * package imports Jini's {@code Entry}, {@code keys} and the JDK.
+ * package imports Jini's {@code Entry}, {@code keys}, {@code disk} and the JDK.
  */
 @NullMarked
 package org.gridspace.job;

@@ -7,14 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.grid.ClassPathHashCache.Fingerprint;
+import org.gridspace.travel.WithheldNames;
 import org.gridspace.vocabulary.ChunkHash;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClassPathHashCacheTest {
-    private static final BlobReference STORED = new BlobReference(3, ChunkHash.of(new byte[] {1, 2, 3}));
+    private static final UploadedClassPathEntry STORED = new UploadedClassPathEntry(
+            new BlobReference(3, ChunkHash.of(new byte[] {1, 2, 3})),
+            null,
+            WithheldNames.of(List.of("db.properties")),
+            WithheldNames.NONE);
 
     @TempDir
     Path folder;
@@ -33,7 +39,8 @@ class ClassPathHashCacheTest {
         assertThat(places.find(sight)).isNull();
         places.put(sight, STORED);
         assertThat(new ClassPathHashCache(folder.resolve("cache")).find(ClassPathHashCache.fingerprint(jar, "whole")))
-                .isEqualTo(STORED);
+                .extracting(UploadedClassPathEntry::encode)
+                .isEqualTo(STORED.encode());
         assertThat(places.find(ClassPathHashCache.fingerprint(jar, "open"))).isNull();
 
         jar(Instant.now().minusSeconds(50));
@@ -49,6 +56,16 @@ class ClassPathHashCacheTest {
         places.put(sight, STORED);
 
         assertThat(places.find(sight)).isNull();
+    }
+
+    @Test
+    void fingerprint_ofANestedJar_followsTheOuterJar() throws Exception {
+        var nested = new URL("jar:" + jar(Instant.now().minusSeconds(60)).toUri() + "!/BOOT-INF/lib/a.jar!/");
+        Fingerprint before = ClassPathHashCache.fingerprint(nested, "whole");
+
+        assertThat(before).isNotNull().isEqualTo(ClassPathHashCache.fingerprint(nested, "whole"));
+        jar(Instant.now().minusSeconds(50));
+        assertThat(ClassPathHashCache.fingerprint(nested, "whole")).isNotEqualTo(before);
     }
 
     @Test

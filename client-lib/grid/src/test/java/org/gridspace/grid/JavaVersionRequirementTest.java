@@ -53,7 +53,7 @@ class JavaVersionRequirementTest {
                 .contains(
                         "tasks of job x are compiled for Java 25, which the grid's workers run at the sandbox level os,"
                                 + " but only for the user who started them;"
-                                + " the tasks wait for a worker that is started with --sandbox os");
+                                + " the tasks wait for a worker of this program's owner, or for one that runs this Java version at the level full");
     }
 
     @Test

@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.awt.Color;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.io.PrintWriter;
 import java.io.Serializable;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.net.URL;
-import java.nio.ByteBuffer;
 import java.text.DecimalFormat;
 import java.text.SimpleDateFormat;
 import java.time.Duration;
@@ -26,11 +27,13 @@ import java.util.Comparator;
 import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SimpleTimeZone;
 import java.util.TimeZone;
@@ -42,10 +45,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.Pieces;
-import org.gridspace.code.TaskSerializer;
+import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
+import org.gridspace.job.LocalResult;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.task.JobSpaceException;
 import org.gridspace.task.heap.HeapFailure;
@@ -53,6 +57,8 @@ import org.gridspace.vocabulary.ChunkHash;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.opentest4j.AssertionFailedError;
+import org.opentest4j.ValueWrapper;
 
 class ResultReaderTest {
     private final TaskFuture<Object> future = new TaskFuture<>(() -> "local", Runnable::run);
@@ -60,18 +66,9 @@ class ResultReaderTest {
         throw new IOException("nowhere");
     });
 
-    private final ResultReader reader = new ResultReader(
-            Set.of(
-                    Own.class.getName(),
-                    Holding.class.getName(),
-                    OwnException.class.getName(),
-                    Failing.class.getName(),
-                    TooLarge.class.getName()),
-            NOWHERE);
+    private final ResultReader reader = new ResultReader(new JobAllowLists(Set.of(), List.of()), NOWHERE);
 
     record Own(int number, List<String> texts) implements Serializable {}
-
-    record Foreign(int number) implements Serializable {}
 
     static final class OwnException extends Exception {
         private static final long serialVersionUID = 1L;
@@ -81,25 +78,17 @@ class ResultReaderTest {
         }
     }
 
-    static final class ForeignException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        ForeignException(String message) {
-            super(message);
-        }
-    }
-
-    private static ResultEntry returned(Object value) {
+    private static ResultEntry returned(Object value) throws IOException {
         var result = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.RETURNED);
-        result.value = TaskSerializer.serialize(value);
+        result.value = TaskOutcomeSerializer.of(value);
         return result;
     }
 
-    private static ResultEntry thrown(Throwable thrown) {
+    private static ResultEntry thrown(Throwable thrown) throws IOException {
         var trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace));
         var result = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.THREW);
-        result.value = TaskSerializer.serialize(thrown);
+        result.value = TaskOutcomeSerializer.of(thrown);
         result.className = thrown.getClass().getName();
         result.message = thrown.getMessage();
         result.stackTrace = trace.toString();
@@ -107,7 +96,7 @@ class ResultReaderTest {
     }
 
     private Throwable causeAfter(ResultEntry result) throws InterruptedException {
-        reader.complete(future, result);
+        reader.complete(future, result, false);
         try {
             throw new AssertionError("gave " + future.get());
         } catch (ExecutionException e) {
@@ -117,14 +106,14 @@ class ResultReaderTest {
 
     /** A program must be able to catch the exceptions that the library throws in its tasks. */
     @Test
-    void complete_taskThrewWhatTheLibraryThrows_givesThatException() throws InterruptedException {
+    void complete_taskThrewWhatTheLibraryThrows_givesThatException() throws Exception {
         assertThat(causeAfter(thrown(new HeapFailure(HeapFailure.Reason.DEADLOCK, "a circle", null))))
                 .isInstanceOfSatisfying(
                         HeapFailure.class, e -> assertThat(e.reason()).isEqualTo(HeapFailure.Reason.DEADLOCK));
     }
 
     @Test
-    void complete_taskThrewAProblemOfItsSpace_givesThatException() throws InterruptedException {
+    void complete_taskThrewAProblemOfItsSpace_givesThatException() throws Exception {
         var full = new JobSpaceException(JobSpaceException.Reason.FULL, JobSpaceException.Happened.NO, "full", null);
         assertThat(causeAfter(thrown(full)))
                 .isInstanceOfSatisfying(
@@ -154,7 +143,7 @@ class ResultReaderTest {
                 Thread.State.NEW,
                 new Own(7, List.of("a", "b"))));
 
-        reader.complete(future, returned(values));
+        reader.complete(future, returned(values), false);
 
         assertThat(future.get()).isEqualTo(values);
     }
@@ -165,14 +154,14 @@ class ResultReaderTest {
             new byte[] {1}, new long[][] {{1}, {2}}, new String[] {"a"}, new Own[] {new Own(1, List.of())}
         };
 
-        reader.complete(future, returned(arrays));
+        reader.complete(future, returned(arrays), false);
 
         assertThat(Arrays.deepEquals((Object[]) future.get(), arrays)).isTrue();
     }
 
     @Test
     void complete_atomicNumber_givesIt() throws Exception {
-        reader.complete(future, returned(new AtomicLong(5)));
+        reader.complete(future, returned(new AtomicLong(5)), false);
 
         assertThat(((AtomicLong) future.get()).get()).isEqualTo(5);
     }
@@ -181,7 +170,7 @@ class ResultReaderTest {
     @ParameterizedTest
     @MethodSource
     void complete_jdkValue_givesIt(Serializable value) throws Exception {
-        reader.complete(future, returned(new Holding(value)));
+        reader.complete(future, returned(new Holding(value)), false);
 
         assertThat(future.get()).hasToString(new Holding(value).toString());
     }
@@ -208,21 +197,24 @@ class ResultReaderTest {
 
         assertThat(causeAfter(returned(new Holding((Serializable) lambda))))
                 .isInstanceOf(TaskFailed.class)
-                .hasMessageContaining("SerializedLambda");
+                .hasMessageContaining("declares a lambda");
     }
 
     @Test
-    void complete_classThatDidNotTravel_isRefusedByName() throws Exception {
-        Throwable cause = causeAfter(returned(List.of(new Foreign(1))));
+    void complete_libraryClassThatDidNotTravel_isRefusedByName() throws Exception {
+        Throwable cause = causeAfter(returned(List.of(ValueWrapper.create(1))));
 
-        assertThat(cause).isInstanceOf(TaskFailed.class).hasMessageContaining(Foreign.class.getName());
+        assertThat(cause).isInstanceOf(TaskFailed.class).hasMessageContaining(ValueWrapper.class.getName());
     }
 
     @Test
     void complete_jdkClassThatIsNoValue_isRefusedByName() throws Exception {
         Throwable cause = causeAfter(returned(new URL("http://localhost/")));
 
-        assertThat(cause).isInstanceOf(TaskFailed.class).hasMessageContaining("java.net.URL");
+        assertThat(cause)
+                .isInstanceOf(TaskFailed.class)
+                .hasMessageContaining("acceptResults(\"java.net.URL\")")
+                .hasCauseInstanceOf(ResultRefusedException.class);
     }
 
     @Test
@@ -231,6 +223,18 @@ class ResultReaderTest {
         garbage.value = new byte[] {1, 2, 3};
 
         assertThat(causeAfter(garbage)).isInstanceOf(TaskFailed.class).hasMessageContaining("cannot be read");
+    }
+
+    @Test
+    void complete_javaSerialization_isNotRead() throws Exception {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new ObjectOutputStream(bytes)) {
+            out.writeObject(new Failing());
+        }
+        ResultEntry result = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.RETURNED);
+        result.value = bytes.toByteArray();
+
+        assertThat(causeAfter(result)).isInstanceOf(TaskFailed.class).hasMessageContaining("header");
     }
 
     /** Simulates a value that does not fit into the heap. */
@@ -292,14 +296,14 @@ class ResultReaderTest {
 
     @Test
     void complete_exceptionThatCannotComeBack_isTaskFailedThatPrintsTheRemoteTrace() throws Exception {
-        var thrown = new ForeignException("what happened");
+        var thrown = new AssertionFailedError("what happened", 1, 2);
         thrown.setStackTrace(new StackTraceElement[] {new StackTraceElement("remote.Task", "call", "Task.java", 12)});
 
         Throwable cause = causeAfter(thrown(thrown));
 
         assertThat(cause)
                 .isInstanceOf(TaskFailed.class)
-                .hasMessageContaining(ForeignException.class.getName())
+                .hasMessageContaining(AssertionFailedError.class.getName())
                 .hasMessageContaining("what happened");
         var printed = new StringWriter();
         new ExecutionException(cause).printStackTrace(new PrintWriter(printed));
@@ -317,13 +321,13 @@ class ResultReaderTest {
     void complete_died_saysWhatOfAndRefusedIsThePolicy() {
         ResultEntry died = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.DIED);
         died.message = "memory limit";
-        reader.complete(future, died);
+        reader.complete(future, died, false);
         assertThatThrownBy(future::get).cause().isInstanceOf(TaskFailed.class).hasMessage("memory limit");
 
         ResultEntry refused = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.REFUSED);
         refused.message = "forged";
         TaskFuture<Object> other = new TaskFuture<>(() -> "local", Runnable::run);
-        reader.complete(other, refused);
+        reader.complete(other, refused, false);
         assertThatThrownBy(other::get).cause().isInstanceOf(PolicyDenied.class).hasMessage("forged");
     }
 
@@ -337,7 +341,7 @@ class ResultReaderTest {
 
     @Test
     void complete_cancelled_cancelsTheFuture() {
-        reader.complete(future, ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.CANCELLED));
+        reader.complete(future, ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.CANCELLED), false);
 
         assertThat(future.isCancelled()).isTrue();
     }
@@ -389,7 +393,7 @@ class ResultReaderTest {
         assertThat(causeAfter(returned(self))).isInstanceOf(TaskFailed.class);
     }
 
-    /** Each hash computation is within the limit, but there are many, so only the time limit can stop them. */
+    /** Each hash computation is within the limit, but there are many, so only their sum can stop them. */
     @Test
     void complete_costlyKeyHashedAgainAndAgain_isRefusedInTime() throws Exception {
         List<Object> row = new ArrayList<>(Collections.nCopies(2_000, "x"));
@@ -401,7 +405,7 @@ class ResultReaderTest {
 
         assertThat(causeAfter(returned(set)))
                 .isInstanceOf(TaskFailed.class)
-                .hasMessageContaining("the time limit for deserialization");
+                .hasMessageContaining("takes longer to deserialize");
     }
 
     /** A distinct object that deserializes to the same key as the other instances. */
@@ -420,10 +424,11 @@ class ResultReaderTest {
 
     @Test
     void complete_arrayThatPromisesMoreThanItHas_isRefused() throws Exception {
-        ResultEntry result = returned(new long[1]);
-        byte[] bytes = result.value;
-        assertThat(bytes).isNotNull();
-        ByteBuffer.wrap(bytes).putInt(bytes.length - Long.BYTES - Integer.BYTES, Integer.MAX_VALUE - 8);
+        ResultEntry result = returned(new long[] {-1});
+        String honest = HexFormat.of().formatHex(Objects.requireNonNull(result.value));
+        String element = "ff".repeat(Long.BYTES);
+        assertThat(honest).containsOnlyOnce("01" + element);
+        result.value = HexFormat.of().parseHex(honest.replace("01" + element, "f7ffffff07" + element)); // a varint
 
         assertThat(causeAfter(result)).isInstanceOf(TaskFailed.class).hasMessageContaining("an array of 2147483639");
     }
@@ -508,5 +513,13 @@ class ResultReaderTest {
                             .noneMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.FORMAT));
         });
         assertThat(cause.getCause().toString()).hasSizeLessThanOrEqualTo(32_768);
+    }
+
+    @Test
+    void sizeOf_resultInAFile_isTheLengthOfTheFile() {
+        var result = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.STORED);
+        result.value = new LocalResult("a".repeat(32), new UUID(3, 4).toString(), 8_000_000).toByteArray();
+
+        assertThat(ResultReader.sizeOf(result)).isEqualTo(8_000_000);
     }
 }

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.UUID;
-import org.gridspace.former.CodeCollector;
+import org.gridspace.code.BlobStore;
+import org.gridspace.code.TaskPacker;
 import org.gridspace.task.GridCallable;
 import org.junit.jupiter.api.Test;
 
@@ -12,12 +13,16 @@ class UploadedJarsTest {
     private static int factor = 7;
 
     @Test
-    void classNames_ofAJobWithStaticValues_haveNothingThatUnpacksThem() {
+    void classNames_ofAJob_areThoseThatItsCodeNames() {
         GridCallable<Integer> task = () -> 6 * factor;
         var shelf = new UploadedJars(new UUID(1, 2));
         factor++;
-        assertThat(shelf.register(new CodeCollector().pack(task, Map.of()).code()))
+        assertThat(shelf.register(new TaskPacker(true)
+                        .pack(task, task.getClass(), Map.of(), BlobStore.NONE)
+                        .code()))
                 .hasSize(1);
-        assertThat(shelf.classNames()).containsExactly(UploadedJarsTest.class.getName());
+        assertThat(shelf.classNames())
+                .contains(UploadedJarsTest.class.getName(), "org.assertj.core.api.Assertions")
+                .doesNotContain("org.assertj.core.api.SoftAssertions", UUID.class.getName());
     }
 }

@@ -10,8 +10,8 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Weaves the project's classes for shared objects. Runs in the compile phase, because {@code mvn compile exec:java}
- * runs no later phase.
+ * Rewrites (weaves) the project's compiled classes so that they can share objects between processes. Runs in the
+ * compile phase, because {@code mvn compile exec:java} runs no later phase.
  */
 @Mojo(
         name = "weave",

@@ -13,9 +13,9 @@ abstract class WeaveMojoBase extends AbstractMojo {
     WeaveMojoBase() {}
 
     final void weave(File folder, List<String> classPath) throws MojoExecutionException, MojoFailureException {
-        ClassDirectory.Outcome outcome;
+        ClassDirectoryWeaver.Outcome outcome;
         try {
-            outcome = new ClassDirectory(folder.toPath()).weave(classPath);
+            outcome = new ClassDirectoryWeaver(folder.toPath()).weave(classPath);
         } catch (IOException | UncheckedIOException e) {
             throw new MojoExecutionException("Cannot weave the classes in " + folder + ": " + e.getMessage(), e);
         }

@@ -9,7 +9,10 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Weaves the project's test classes for shared objects, right after they are compiled. */
+/**
+ * Rewrites (weaves) the project's test classes so that they can share objects between processes. Runs right after the
+ * test classes are compiled.
+ */
 @Mojo(
         name = "weave-tests",
         defaultPhase = LifecyclePhase.TEST_COMPILE,

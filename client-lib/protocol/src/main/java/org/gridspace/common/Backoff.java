@@ -12,7 +12,8 @@ public record Backoff(long first, long longest) {
     public Backoff {
         if (first <= 0 || longest < first) {
             throw new IllegalArgumentException(
-                    "a backoff needs 0 < first <= longest, not " + first + " and " + longest);
+                    "the first delay of a backoff must be positive and must not exceed the longest delay, but they are "
+                            + first + " and " + longest);
         }
     }
 

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the limits of this process's control group (cgroup v2), as a container or a systemd unit sets them. Java reports these limits itself, but releases
- * without the fix for JDK-8347811 miss them on some kernels from 6.12 on. Immutable.
+ * Reads the limits of this process's control group (cgroup v2), as a container or a systemd unit sets them. Java
+ * reports these limits itself, but JDK releases without the fix for JDK-8347811 fail to detect the limits on some Linux
+ * kernels of version 6.12 or later. Immutable.
  *
  * @param root the root of the file system, which has {@code proc} and {@code sys}
  */

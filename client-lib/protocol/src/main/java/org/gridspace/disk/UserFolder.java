@@ -50,6 +50,11 @@ public final class UserFolder {
         return base.resolve("gridspace");
     }
 
+    /** Returns the cache directory for files of root that all users may read. */
+    public static Path systemCache() {
+        return Path.of("/var/cache/gridspace");
+    }
+
     static Path home(@Nullable String userHome, @Nullable String homeVariable, Path temporary) {
         if (userHome != null && Path.of(userHome).isAbsolute()) {
             return Path.of(userHome);

@@ -33,6 +33,12 @@ public record EntryType(List<Level> levels) implements Serializable {
      */
     public static final int ANY_VERSION = 1 << 30;
 
+    /**
+     * Flag that is added to a template's type ID so that it matches no {@linkplain #isJobEntry job entries}. Requires
+     * feature level 4.
+     */
+    public static final int NO_JOB_ENTRIES = 1 << 29;
+
     /** The type of the null template. */
     public static final EntryType ANY = new EntryType(List.of());
 
@@ -102,7 +108,7 @@ public record EntryType(List<Level> levels) implements Serializable {
     public EntryType {
         levels = List.copyOf(levels);
         if (levels.size() > MAX_LEVELS) {
-            throw new IllegalArgumentException("more than " + MAX_LEVELS + " superclasses");
+            throw new IllegalArgumentException("an entry class cannot have more than " + MAX_LEVELS + " superclasses");
         }
         var names = new HashSet<String>();
         int count = 0;
@@ -113,7 +119,7 @@ public record EntryType(List<Level> levels) implements Serializable {
             }
         }
         if (count > MAX_FIELDS) {
-            throw new IllegalArgumentException("more than " + MAX_FIELDS + " fields");
+            throw new IllegalArgumentException("an entry class cannot have more than " + MAX_FIELDS + " fields");
         }
     }
 
@@ -122,6 +128,23 @@ public record EntryType(List<Level> levels) implements Serializable {
         return levels.isEmpty()
                 ? "java.lang.Object"
                 : levels.get(levels.size() - 1).className();
+    }
+
+    /**
+     * Returns whether this class or a superclass is one with which the grid runs jobs: a class in the package
+     * {@code org.gridspace.job} or {@code org.gridspace.task}, other than {@code JobBound}. All other types are
+     * application entries. Replicas must agree on the result, so the rule must never change.
+     */
+    public boolean isJobEntry() {
+        for (Level level : levels) {
+            String name = level.className();
+            String prefix = name.substring(0, name.lastIndexOf('.') + 1);
+            if (prefix.equals("org.gridspace.job.")
+                    || prefix.equals("org.gridspace.task.") && !name.equals("org.gridspace.task.JobBound")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns all fields in matching order, inherited fields first. */

@@ -169,6 +169,6 @@ public final class PackedFields {
     }
 
     private static IllegalArgumentException malformed() {
-        return new IllegalArgumentException("malformed fields");
+        return new IllegalArgumentException("the encoded fields of an entry are malformed");
     }
 }

@@ -12,7 +12,8 @@ import java.util.HexFormat;
  *
  * @param revoked the version of the client's revocation list
  * @param text for {@code ENTER}, the result of {@link #localRoute} if the client offers to continue without encryption,
- *     otherwise empty; for {@code JOIN}, the request defined by {@link JoinProtocol}
+ *     otherwise empty; for {@code JOIN}, the request defined by {@link JoinProtocol}; for {@code RENEW}, a host
+ *     name to add to the certificate, or empty
  */
 public record AuthRequest(Purpose purpose, long revoked, String text) {
     /** Maximum size of the message in bytes, excluding its length prefix. */
@@ -58,7 +59,8 @@ public record AuthRequest(Purpose purpose, long revoked, String text) {
     public static AuthRequest read(ByteBuffer bytes) throws IOException {
         int purpose = bytes.remaining() > Long.BYTES ? bytes.get() : -1;
         if (purpose < 0 || purpose >= Purpose.values().length) {
-            throw new IOException("the client's authentication request has no valid purpose");
+            throw new IOException(
+                    "the client's authentication request is malformed: it does not say what the connection is for");
         }
         return new AuthRequest(
                 Purpose.values()[purpose], bytes.getLong(), UTF_8.decode(bytes).toString());

@@ -15,8 +15,8 @@ import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews a member's certificate once a third of its validity period has passed, even long after it has expired. The key
- * pair stays the same. Thread-safe.
+ * Renews a member's certificate once a third of its validity period has passed. Renewal also works long after the
+ * certificate has expired. The key pair stays the same. Thread-safe.
  */
 public final class CertificateRenewer {
     private static final Logger LOG = System.getLogger(CertificateRenewer.class.getName());
@@ -84,7 +84,7 @@ public final class CertificateRenewer {
             return;
         }
         try {
-            requestFromAnyTracker(other);
+            requestFromAnyTracker(other, "");
         } catch (IOException e) {
             if (now.isAfter(afterThirdsOfValidity(2)) && now.isAfter(lastWarning.plus(BETWEEN_WARNINGS))) {
                 lastWarning = now;
@@ -97,7 +97,15 @@ public final class CertificateRenewer {
         lastAttempt = keys.now();
     }
 
-    private void requestFromAnyTracker(@Nullable HostPort other) throws IOException {
+    /**
+     * Requests a new certificate that browsers accept for the given DNS name or IP address. The certificate authority
+     * omits the name if it does not lead to this machine.
+     */
+    public synchronized void requestHostName(String hostName) throws IOException {
+        requestFromAnyTracker(null, hostName);
+    }
+
+    private void requestFromAnyTracker(@Nullable HostPort other, String hostName) throws IOException {
         IOException problem = new IOException("no tracker address is known");
         for (HostPort tracker : Stream.concat(keys.folder().tracker().stream(), Stream.ofNullable(other))
                 .distinct()
@@ -105,7 +113,7 @@ public final class CertificateRenewer {
             try (var socket = new MemberSocket()) {
                 socket.connect(new InetSocketAddress(tracker.host(), tracker.port()), MemberSocket.CONNECT_MILLIS);
                 var authRequest = new AuthRequest(
-                        AuthRequest.Purpose.RENEW, keys.revoked().number(), "");
+                        AuthRequest.Purpose.RENEW, keys.revoked().number(), hostName);
                 adopt(socket.knock(keys, authRequest, true, MemberSocket.HANDSHAKE_MILLIS)
                         .text());
                 return;

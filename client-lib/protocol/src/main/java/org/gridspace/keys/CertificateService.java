@@ -1,7 +1,9 @@
 package org.gridspace.keys;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.security.PublicKey;
+import java.security.cert.X509Certificate;
 
 /**
  * Issues and renews member certificates. Provided by the tracker that has the grid's certificate authority (CA).
@@ -16,8 +18,14 @@ public interface CertificateService {
      */
     String join(String secret, PublicKey key) throws IOException;
 
-    /** Issues a new certificate for a member that is not revoked. */
-    String renew(Member member, PublicKey key) throws IOException;
+    /**
+     * Issues a new certificate for a member that is not revoked. The certificate contains those host names, from the
+     * previous certificate and from the request, that lead to the machine that sent the request.
+     *
+     * @param hostName a DNS name or IP address to add to the certificate, or an empty string
+     * @param from the address from which the request came
+     */
+    String renew(Member member, X509Certificate previous, String hostName, InetAddress from) throws IOException;
 
     /** Renews the member certificate of the CA's own machine if renewal is due. */
     void renewOwnCertificateIfDue();

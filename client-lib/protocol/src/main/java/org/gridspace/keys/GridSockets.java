@@ -20,23 +20,42 @@ public final class GridSockets extends SocketFactory implements Serializable {
     /** Whether the peer must be a tracker or a host. */
     private final boolean mustServe;
 
+    /** The identity to connect with, or null for the default of the process, as in a deserialized factory. */
+    private final transient @Nullable Identity identity;
+
     /** Creates a factory for connections to trackers and hosts. */
     public GridSockets() {
-        this(true);
+        this(true, null);
     }
 
-    private GridSockets(boolean mustServe) {
+    private GridSockets(boolean mustServe, @Nullable Identity identity) {
         this.mustServe = mustServe;
+        this.identity = identity;
     }
 
     /** Returns a factory for connections to any member, as needed for callback objects. */
     public static GridSockets toAnyMember() {
-        return new GridSockets(false);
+        return new GridSockets(false, null);
+    }
+
+    /** Returns a factory for connections to any member that are made with the given identity. */
+    public static GridSockets toAnyMember(Identity identity) {
+        return new GridSockets(false, identity);
+    }
+
+    /** Returns a factory for connections to trackers and hosts that are made with the given identity. */
+    public static GridSockets toServers(Identity identity) {
+        return new GridSockets(true, identity);
+    }
+
+    /** Returns a factory for the same peers that connects with the given identity. The identity is not serialized. */
+    public GridSockets as(Identity other) {
+        return new GridSockets(mustServe, other);
     }
 
     @Override
     public Socket createSocket() {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys = (identity == null ? ProcessCredentials.identity() : identity).credentials();
         return keys == null
                 ? new Socket()
                 : new MemberSocket() {
@@ -87,9 +106,14 @@ public final class GridSockets extends SocketFactory implements Serializable {
         }
     }
 
+    /**
+     * Compares identities by reference. River shares connections between equal factories, and each loaded copy of the
+     * credentials tracks its own sockets.
+     */
+    @SuppressWarnings("ReferenceEquality")
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof GridSockets sockets && sockets.mustServe == mustServe;
+        return other instanceof GridSockets sockets && sockets.mustServe == mustServe && sockets.identity == identity;
     }
 
     @Override

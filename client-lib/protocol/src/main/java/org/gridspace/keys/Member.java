@@ -36,7 +36,7 @@ public record Member(String grid, String name, Set<Role> roles, String owner) {
         requireName(name);
         requireName(owner);
         if (roles.isEmpty()) {
-            throw new IllegalArgumentException("a member needs a role");
+            throw new IllegalArgumentException("a member of a grid must have at least one role");
         }
         roles = Collections.unmodifiableSet(EnumSet.copyOf(roles));
     }
@@ -64,7 +64,8 @@ public record Member(String grid, String name, Set<Role> roles, String owner) {
     public static Member parse(String uri) {
         Matcher parts = TEXT.matcher(uri);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("not a valid member URI");
+            throw new IllegalArgumentException(
+                    "the identity of a grid member is malformed: it is not a valid member URI");
         }
         Set<Role> roles = Arrays.stream(parts.group(3).split(",")).map(Role::of).collect(Collectors.toSet());
         return new Member(parts.group(1), parts.group(2), roles, parts.group(4));
@@ -82,7 +83,7 @@ public record Member(String grid, String name, Set<Role> roles, String owner) {
                 }
             }
         }
-        throw new CertificateException("the certificate does not name a member");
+        throw new CertificateException("the certificate does not name a member of a grid");
     }
 
     /** Returns the URI that identifies this member in certificates. */
@@ -100,6 +101,11 @@ public record Member(String grid, String name, Set<Role> roles, String owner) {
         return roles.contains(Role.HOST) || roles.contains(Role.ADMIN);
     }
 
+    /** Returns whether this member only lends its machine: it has the role {@code lender} and no other. */
+    public boolean isLender() {
+        return roles.size() == 1 && roles.contains(Role.LENDER);
+    }
+
     /**
      * Returns a copy of an address with this member's URI as its host name. This passes the caller's identity to a
      * remote method, because JERI exposes only the caller's address.
@@ -108,7 +114,7 @@ public record Member(String grid, String name, Set<Role> roles, String owner) {
         try {
             return InetAddress.getByAddress(uri(), address.getAddress());
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("the IP address has an invalid length", e);
+            throw new IllegalStateException("the IP address of a member has an invalid length", e);
         }
     }
 

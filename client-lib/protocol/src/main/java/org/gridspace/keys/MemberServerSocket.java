@@ -56,9 +56,9 @@ public class MemberServerSocket extends ServerSocket {
         this.desk = desk;
     }
 
-    /** Creates a server socket with the credentials of this process and binds it. Port 0 selects a free port. */
-    public static MemberServerSocket at(String host, int port) throws IOException {
-        var server = new MemberServerSocket(ProcessCredentials.ofProcess(), null);
+    /** Creates a server socket with the given identity and binds it. Port 0 selects a free port. */
+    public static MemberServerSocket at(String host, int port, Identity identity) throws IOException {
+        var server = new MemberServerSocket(identity.credentials(), null);
         try {
             server.bind(new InetSocketAddress(host, port));
             return server;
@@ -102,7 +102,7 @@ public class MemberServerSocket extends ServerSocket {
             try {
                 implAccept(socket);
             } catch (IOException | SecurityException e) {
-                LOG.log(Level.DEBUG, "cannot accept a connection", e);
+                LOG.log(Level.DEBUG, "cannot accept a connection from a member of the grid", e);
                 LockSupport.parkNanos(PAUSE_NANOS); // for example, too many open files
                 continue;
             }
@@ -160,7 +160,7 @@ public class MemberServerSocket extends ServerSocket {
                                 .frame());
             }
         } catch (IOException e) {
-            LOG.log(Level.TRACE, "a persistent connection was closed", e);
+            LOG.log(Level.TRACE, "a long-lived connection from a member was closed", e);
         } finally {
             synchronized (handshaking) {
                 persistent.remove(socket);
@@ -216,7 +216,7 @@ public class MemberServerSocket extends ServerSocket {
             return JoinProtocol.answer(authRequest, authority, credentials.now());
         }
         X509Certificate old = MemberCredentials.peerCertificate(session);
-        return authority.renew(credentials.requireUnrevoked(old), old.getPublicKey());
+        return authority.renew(credentials.requireUnrevoked(old), old, authRequest.text(), socket.getInetAddress());
     }
 
     @Override

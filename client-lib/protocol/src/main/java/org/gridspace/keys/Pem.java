@@ -82,7 +82,7 @@ public final class Pem {
         signature.initVerify(key);
         signature.update(text.getBytes(UTF_8));
         if (!signature.verify(bytes("SIGNATURE", signed))) {
-            throw new GeneralSecurityException("the signature is invalid");
+            throw new GeneralSecurityException("the digital signature does not match the data and the public key");
         }
     }
 

@@ -11,8 +11,9 @@ import org.gridspace.failure.PolicyDenied;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the credentials that this process uses on all its connections, if it has any. They are process-wide because
- * proxies can be deserialized anywhere in the process and open connections on their own. Thread-safe.
+ * Finds the default credentials of this process. This class is used only by entry points, such as commands and
+ * {@code Grid.connect}, and by objects that cannot receive an identity as an argument. All other code is given an
+ * {@link Identity}. Thread-safe.
  */
 public final class ProcessCredentials {
     /** The system property that names the credentials directory. The value {@code none} disables credentials. */
@@ -23,8 +24,8 @@ public final class ProcessCredentials {
     private static final String NONE = "none";
     private static final String FOLDER = "keys";
 
-    private static boolean isResolved; // guarded by the class, as is the next field
-    private static @Nullable MemberCredentials credentials;
+    private static volatile @Nullable Identity loaded; // written under the lock of the class, as is the next field
+    private static volatile boolean hasInsecureNetwork;
 
     private ProcessCredentials() {}
 
@@ -71,29 +72,51 @@ public final class ProcessCredentials {
     }
 
     /**
-     * Returns the credentials of this process; null if it has none or they are disabled.
+     * Returns the identity for an entry point that was given no credentials: {@link Identity#ANONYMOUS} on a network
+     * that is declared insecure, and otherwise the member in {@link #folder}, if there is one.
      *
      * @throws PolicyDenied if credentials exist but cannot be used
      */
-    public static synchronized @Nullable MemberCredentials ofProcess() {
-        if (!isResolved) {
-            credentials = load();
-            isResolved = true;
+    public static synchronized Identity forNetwork(boolean isInsecure) {
+        if (isInsecure) {
+            hasInsecureNetwork = true;
+            return Identity.ANONYMOUS;
         }
-        return credentials;
+        Identity present = loaded;
+        if (present == null) {
+            present = load();
+            loaded = present;
+        }
+        return present;
     }
 
-    private static @Nullable MemberCredentials load() {
+    /**
+     * Returns the identity for objects that were given none, such as the proxies that a program deserializes. It is
+     * the member in {@link #folder}, unless the process has used only insecure networks so far.
+     *
+     * @throws PolicyDenied if credentials exist but cannot be used
+     */
+    public static Identity identity() {
+        Identity present = loaded;
+        return present != null ? present : forNetwork(hasInsecureNetwork);
+    }
+
+    /** Returns the credentials of {@link #identity}, or null if it has none. */
+    public static @Nullable MemberCredentials ofProcess() {
+        return identity().credentials();
+    }
+
+    private static Identity load() {
         CredentialsDirectory folder;
         try {
             folder = Boolean.getBoolean("gridspace.insecure-network")
                     ? null
                     : folder().filter(CredentialsDirectory::hasCredentials).orElse(null);
         } catch (SecurityException e) {
-            return null; // a downloaded proxy that is not permitted to read them
+            return Identity.ANONYMOUS; // a downloaded proxy that is not permitted to read them
         }
         try {
-            return folder == null ? null : MemberCredentials.in(folder, Clock.systemUTC());
+            return folder == null ? Identity.ANONYMOUS : Identity.of(MemberCredentials.in(folder, Clock.systemUTC()));
         } catch (IOException e) {
             throw new PolicyDenied("cannot use this machine's credentials: " + e.getMessage(), e);
         }
@@ -101,26 +124,14 @@ public final class ProcessCredentials {
 
     /**
      * Discards the loaded credentials, so that they are read again on next use. Call only after closing all
-     * connections.
+     * connections that use them.
      */
     public static synchronized void reset() {
+        Identity present = loaded;
+        MemberCredentials credentials = present == null ? null : present.credentials();
         if (credentials != null) {
             credentials.jiniSockets().closeStale();
         }
-        credentials = null;
-        isResolved = false;
-    }
-
-    /**
-     * Disables credentials for this process, because its network is declared insecure.
-     *
-     * @throws IllegalArgumentException if the process is already using credentials
-     */
-    public static synchronized void disable() {
-        if (credentials != null) {
-            throw new IllegalArgumentException("this process already uses credentials and cannot also use an insecure"
-                    + " network: start it with -Dgridspace.insecure-network=true");
-        }
-        isResolved = true;
+        loaded = null;
     }
 }

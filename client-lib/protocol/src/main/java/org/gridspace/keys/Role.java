@@ -12,7 +12,9 @@ public enum Role {
     /** Runs tasks. */
     WORKER,
     /** Runs programs. */
-    USER;
+    USER,
+    /** Runs tasks, and can access nothing but what the tasks that it has leased need. */
+    LENDER;
 
     /**
      * Returns the role with the given name, ignoring case.
@@ -23,8 +25,8 @@ public enum Role {
         return Arrays.stream(values())
                 .filter(role -> role.toString().equalsIgnoreCase(word))
                 .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("'" + word + "' is not a role: use admin, host, worker or user"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + word + "' is not a role: use admin, host, worker, lender or user"));
     }
 
     @Override

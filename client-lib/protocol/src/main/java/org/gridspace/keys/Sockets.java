@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Static methods for servers that use blocking sockets. */
+/** Accepts and closes connections for servers that use blocking sockets. */
 public final class Sockets {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 

@@ -5,9 +5,9 @@ import java.net.InetSocketAddress;
 import org.gridspace.vocabulary.HostPort;
 
 /**
- * A persistent connection for checking that a tracker is alive. As long as it responds, the tracker is still the same
- * process, and each response carries any newer revocation list. A check costs about 1% of a handshake. Confined to one
- * thread at a time, except for {@link #close}.
+ * A persistent connection for checking that a tracker is alive. A response on this connection proves that the tracker
+ * is still the same process. The response also carries the tracker's revocation list if that list is newer. A check
+ * costs about 1% as much as a TLS handshake. Confined to one thread at a time, except for {@link #close}.
  */
 public final class TrackerConnection implements AutoCloseable {
     /** Time after which a tracker closes an idle connection. */

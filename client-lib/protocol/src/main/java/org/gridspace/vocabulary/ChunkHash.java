@@ -6,8 +6,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * The SHA-256 hash that identifies a chunk of a large value; {@code a} holds the first eight bytes. Every receiver of a
- * chunk verifies it against its hash, regardless of the sender.
+ * The SHA-256 hash that identifies a chunk of a large value. The four components hold the 32 bytes of the hash in
+ * order. Every receiver of a chunk verifies it against its hash, regardless of the sender.
  */
 public record ChunkHash(long a, long b, long c, long d) {
     /** Length of a hash in bytes. */

@@ -1,6 +1,7 @@
 package org.gridspace.vocabulary;
 
 import java.util.List;
+import org.gridspace.entry.EntryType;
 
 /**
  * An encoded template that selects entries by type, field values and additional conditions.
@@ -13,6 +14,11 @@ public record Template(int typeId, byte[] fields, List<Condition> conditions) {
     /** Copies the list. */
     public Template {
         conditions = List.copyOf(conditions);
+    }
+
+    /** Returns the ID of the type, without the flags that {@link #typeId} may contain. */
+    public int typeIdWithoutFlags() {
+        return typeId & ~(EntryType.ANY_VERSION | EntryType.NO_JOB_ENTRIES);
     }
 
     /** Creates a standard JavaSpaces template, without conditions. */

@@ -6,8 +6,9 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.common.DurationParser;
 
 /**
- * The configurable long timeouts of a process. The system property {@code gridspace.timeout.NAME} sets one to a
- * duration such as {@code 90s}, or to a bare number of milliseconds. It applies to components that start afterwards.
+ * The timeouts of a process that users can configure, such as the session lease. The system property
+ * {@code gridspace.timeout.NAME} sets one to a duration such as {@code 90s}, or to a bare number of milliseconds. The
+ * setting applies to components that start afterwards.
  */
 public enum Timeout {
     /** The time for which a space keeps the session of a silent client, and for which a client tries to reconnect. */

@@ -11,6 +11,8 @@ import java.util.Arrays;
  */
 public abstract class ByteWriter {
     private static final int MAX_NUMBER_BYTES = 10;
+    /** Room for the fields that follow a large value, which would otherwise double the array. */
+    private static final int SPARE_BYTES = 256;
 
     private byte[] bytes;
     private int size;
@@ -132,7 +134,7 @@ public abstract class ByteWriter {
 
     private void ensure(int more) {
         if (more > bytes.length - size) {
-            long wanted = Math.max(size + (long) more, bytes.length * 2L);
+            long wanted = Math.max(size + (long) more + SPARE_BYTES, bytes.length * 2L);
             bytes = Arrays.copyOf(bytes, (int) Math.min(Integer.MAX_VALUE - 8, wanted));
         }
     }

@@ -50,7 +50,7 @@ final class ChunkCodec {
     static byte[] readChunk(WireReader in) throws WireFormatException {
         byte[] piece = in.bytes(WireLimits.CHUNK_BYTES, "chunk size");
         if (piece.length == 0) {
-            throw new WireFormatException("the chunk is empty");
+            throw new WireFormatException("a chunk transfer message contains no data");
         }
         return piece;
     }

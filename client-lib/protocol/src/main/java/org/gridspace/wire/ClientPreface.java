@@ -80,7 +80,8 @@ public record ClientPreface(int lowestVersion, int highestVersion, int maxFrameB
         var preface = new ClientPreface(in.u16(), in.u16(), in.u32(), in.u32());
         boolean known = preface.flags == 0 || (preface.flags | FROM_HOST) == (FOR_CHUNKS | FROM_HOST);
         if (!known) {
-            throw new WireFormatException("unknown flags in the client's preface");
+            throw new WireFormatException(
+                    "the client's first message has protocol flags that this release does not know");
         }
         in.finish();
         if (preface.maxFrameBytes < WireLimits.FRAME_BYTES) {

@@ -31,7 +31,7 @@ public enum CloseReason {
 
     static CloseReason of(int code) throws WireFormatException {
         if (code < 1 || code > ALL.length) {
-            throw new WireFormatException("unknown close reason " + code);
+            throw new WireFormatException("the peer closed the connection with the unknown reason code " + code);
         }
         return ALL[code - 1];
     }

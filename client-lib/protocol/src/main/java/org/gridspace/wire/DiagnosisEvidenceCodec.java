@@ -6,8 +6,8 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 
 /**
- * Encodes the evidence ({@link Answer.Proof}) that supports the explanation of why a request is blocked. It is sent as
- * extra elements of the list of findings: one for each {@link Answer.Occurrence} and one for the remaining values.
+ * Encodes the evidence ({@link Answer.Proof}) for a diagnosis of why a request is blocked. The evidence is sent as
+ * extra elements of the list of findings: one for each {@link Answer.Occurrence} and one for the rest of the evidence.
  * Older clients read one finding per condition and ignore the rest. Stateless.
  */
 final class DiagnosisEvidenceCodec {
@@ -43,8 +43,8 @@ final class DiagnosisEvidenceCodec {
         if (all.size() == demands) {
             return read;
         } else if (all.size() != 2 * demands + 1) {
-            throw new WireFormatException(
-                    "an explanation has " + all.size() + " findings for " + demands + " conditions");
+            throw new WireFormatException("malformed reply: the explanation of why a template does not match has "
+                    + all.size() + " findings for " + demands + " conditions");
         }
         Answer.Finding rest = all.get(2 * demands);
         var proof = new Answer.Proof(

@@ -95,7 +95,8 @@ final class HeapCodec {
     private static long readHolder(WireReader in) throws WireFormatException {
         long holder = in.number();
         if (holder == 0) {
-            throw new WireFormatException("the holder ID must not be 0");
+            throw new WireFormatException(
+                    "malformed request for shared objects: the ID of the process that holds them is 0");
         }
         return holder;
     }
@@ -156,7 +157,9 @@ final class HeapCodec {
                             new HeapChange.Made(
                                     node, parts.readKind(), parts.readType(), parts.readLength(), parts.read());
                         case WRITTEN -> new HeapChange.Written(node, parts.read());
-                        default -> throw new WireFormatException("unknown change kind " + kind);
+                        default ->
+                            throw new WireFormatException(
+                                    "malformed request for shared objects: unknown change kind " + kind);
                     });
         }
         return changes;
@@ -214,7 +217,7 @@ final class HeapCodec {
             case 4 -> new HeapStep.End();
             default -> {
                 if (!hasHolder) {
-                    throw new WireFormatException("unknown wait kind " + kind);
+                    throw new WireFormatException("malformed request for shared objects: unknown wait kind " + kind);
                 }
                 yield HeapGcCodec.read(kind, in);
             }

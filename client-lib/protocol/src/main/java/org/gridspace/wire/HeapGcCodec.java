@@ -6,8 +6,8 @@ import org.gridspace.vocabulary.heap.HeapGcAction;
 import org.gridspace.vocabulary.heap.HeapLimits;
 
 /**
- * Encodes and decodes the garbage collection messages in requests to a heap of shared objects. In a heap step, such a
- * message takes the place of a wait. Stateless.
+ * Encodes and decodes the garbage collection messages in requests to a heap of shared objects. In an atomic heap
+ * operation (a step), such a message is the final action, in place of waiting for a monitor or an update. Stateless.
  */
 final class HeapGcCodec {
     private static final int HAS = 5;
@@ -39,7 +39,7 @@ final class HeapGcCodec {
             case PIN -> new HeapGcAction.Pin(in.constant(HeapGcAction.Pinning.values()), readNodes(in));
             case COLLECT -> new HeapGcAction.Collect(in.number());
 
-            default -> throw new WireFormatException("unknown wait kind " + kind);
+            default -> throw new WireFormatException("malformed request for shared objects: unknown wait kind " + kind);
         };
     }
 

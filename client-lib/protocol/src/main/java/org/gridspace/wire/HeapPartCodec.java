@@ -7,8 +7,8 @@ import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapPart;
 
 /**
- * Encodes and decodes the node contents of one message. Small parts need much more memory as objects than in a frame,
- * so their total size is limited. Confined to one thread.
+ * Encodes and decodes the contents of shared objects and arrays within one message. A small field value needs much more
+ * memory once decoded than in the message, so the total decoded size is limited. Confined to one thread.
  */
 final class HeapPartCodec {
     private static final HeapKind[] KINDS = HeapKind.values();

@@ -102,7 +102,9 @@ final class HeapReplyCodec {
                         case CHANGED ->
                             new HeapNews.Changed(node, in.number(), in.number(), parts.readLength(), parts.read());
                         case GONE -> new HeapNews.Gone(node);
-                        default -> throw new WireFormatException("unknown node update kind " + kind);
+                        default ->
+                            throw new WireFormatException(
+                                    "malformed reply about shared objects: unknown kind of update " + kind);
                     });
         }
         return nodes;

@@ -94,7 +94,8 @@ final class InspectionCodec {
             case 9 -> new Question.Transactions(in.number());
             case 10 -> new Question.Locks(in.string(RequestLimits.LOCK_NAME, "lock name"));
             case 11 -> new Question.Heaps();
-            default -> throw new WireFormatException("unknown query kind " + kind);
+            default ->
+                throw new WireFormatException("malformed request to inspect the space: unknown query kind " + kind);
         };
     }
 
@@ -152,7 +153,9 @@ final class InspectionCodec {
             case 8 -> new Answer.Transactions(list(in, InspectionCodec::transaction), flag(in));
             case 9 -> new Answer.Locks(list(in, InspectionCodec::lock), flag(in));
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
-            default -> throw new WireFormatException("unknown query result kind " + kind);
+            default ->
+                throw new WireFormatException(
+                        "malformed reply to an inspection of the space: unknown query result kind " + kind);
         };
     }
 
@@ -262,7 +265,8 @@ final class InspectionCodec {
         long expires = in.number();
         int keeping = in.u8();
         if (keeping >= KEEPINGS.length) {
-            throw new WireFormatException("unknown entry hold state " + keeping);
+            throw new WireFormatException(
+                    "malformed reply to an inspection of the space: unknown entry state " + keeping);
         }
         Row.Hold hold =
                 keeping == 0 ? Row.Hold.NONE : new Row.Hold(KEEPINGS[keeping], in.number(), in.number(), in.number());

@@ -1,10 +1,11 @@
 package org.gridspace.wire;
 
 /**
- * A request that the engine executes under its sequence number. The client, the engine and the log all use the same
- * record. A request that is repeated with the same number has the same outcome and no second effect. Plain reads, and
- * requests that were rejected or found nothing immediately, are executed again. Every operation renews the session's
- * lease, regardless of its outcome.
+ * A request that is executed by the space's state machine (the engine), such as a write, a take or a commit. It is
+ * identified by its sequence number in the session. The client, the engine and the log all use the same Java record for
+ * it. A request that is repeated with the same number has the same outcome and no second effect. Only plain reads,
+ * rejected requests and requests that immediately found nothing are executed again. Every operation renews the
+ * session's lease, regardless of its outcome.
  *
  * <p>Marker interfaces tell the client and the engine how to treat an operation. Each operation is {@link Deduplicated},
  * {@link Rerunnable} or {@link Searching}, and may implement any of the other nested interfaces too.

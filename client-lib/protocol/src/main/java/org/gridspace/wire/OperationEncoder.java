@@ -5,7 +5,10 @@ import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 
-/** Encodes an operation without its frame header. {@link RequestCodec} decodes it. Immutable. */
+/**
+ * Encodes an {@link Operation} for the wire protocol, without the frame header. {@link RequestCodec} decodes the
+ * result. Immutable.
+ */
 final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWriter> {
     static final OperationHandlers<WireWriter, WireWriter> HANDLERS = new OperationHandlers<>(new OperationEncoder());
 

@@ -4,8 +4,8 @@ import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.heap.HeapLimits;
 
 /**
- * Translates the texts with which the engine refuses requests into messages for users. The engine's texts are part of
- * the replicated state and cannot be reworded. Stateless.
+ * Turns the rejection texts of the space's state machine (the engine) into messages for users. The engine's texts are
+ * part of the replicated state and cannot be reworded. Stateless.
  *
  * <p>Every {@code case} label and string constant in this class is a text of the engine, or the fixed part of one.
  * {@code RefusalMessagesTest} checks that they all occur in the engine's sources.
@@ -69,7 +69,32 @@ final class RefusalMessages {
 
     /** Translates a text without variable parts. Each of the tables below returns other texts unchanged. */
     private static String fixedText(String text) {
-        return entries(transactionsAndLocks(sessions(tasks(sharedObjects(text)))));
+        return limits(entries(transactionsAndLocks(sessions(tasks(sharedObjects(text))))));
+    }
+
+    private static String limits(String text) {
+        return switch (text) {
+            case "too many entries" ->
+                "the request has more entries than the space accepts at once; split it into several requests";
+            case "too many conditions" ->
+                "a template cannot have more than " + RequestLimits.CONDITIONS + " conditions";
+            case "too many types" -> "the space has reached its limit on the number of entry classes";
+            case "too many sessions" ->
+                "the space has reached its limit on the sessions of clients and tasks; try again later";
+            case "too many transactions" ->
+                "the space has reached its limit on open transactions and held entries; try again when some have ended";
+            case "too many participants" -> "the transaction already has the maximum number of participants";
+            case "too many blocked requests" ->
+                "the space has reached its limit on waiting requests; try again when some have ended";
+            case "too many registrations" ->
+                "the space has reached its limit on event registrations; cancel the leases of unused ones";
+            case "too many match sets" ->
+                "the space has reached its limit on open match sets; cancel the leases of unused ones";
+            case "too many locks" -> "the limit on the number of locks in use has been reached; release some first";
+            case "too many monitors" ->
+                "the limit on the number of shared objects whose monitors are in use has been reached";
+            default -> text;
+        };
     }
 
     private static String entries(String text) {
@@ -114,6 +139,11 @@ final class RefusalMessages {
             case "the participant has lost what it did under the transaction" ->
                 "the participant joined again with a different crash count, so it has lost its state for the"
                         + " transaction";
+            case "no such transaction" -> "the transaction does not exist, or has already ended";
+            case "the transaction is committed" -> "the transaction cannot be aborted, because it is already committed";
+            case "the transaction is aborted" -> "the transaction cannot be committed, because it is already aborted";
+            case "the space takes no part in this transaction" ->
+                "the space has not joined this transaction, or has already finished it";
             case "it has ended already" -> "the blocked request or transaction has already ended";
             case "a negative time, or no name of a lock" ->
                 "the lock name must have 1 to " + RequestLimits.LOCK_NAME
@@ -135,6 +165,8 @@ final class RefusalMessages {
             case "registrations end with their session" ->
                 "the space cannot transfer event registrations to a new session at its current feature level; upgrade"
                         + " all hosts of the space";
+            case "no such session" -> "the client's session with the space has expired or was closed";
+            case "sequence numbers begin at 1" -> "the request is invalid: its sequence number must be at least 1";
             case "another session has this name" -> "the requested session ID is already in use";
             case "too many scoped sessions of this session" ->
                 "cannot open a scoped session: the parent session already has the maximum number of scoped sessions";

@@ -59,7 +59,7 @@ public final class ReplyCodec {
         }
         int count = frame.count(WireLimits.BATCH_MESSAGES, MIN_MESSAGE_BYTES + 1, "messages in a batch");
         if (count == 0) {
-            throw new WireFormatException("the batch is empty");
+            throw new WireFormatException("malformed reply from the space: a batch is empty");
         }
         var replies = new ArrayList<Reply>(count);
         for (int i = 0; i < count; i++) {
@@ -144,7 +144,7 @@ public final class ReplyCodec {
     private static Refusal readRefusal(WireReader in) throws WireFormatException {
         int code = in.u8();
         if (code < 1 || code > REFUSALS.length) {
-            throw new WireFormatException("unknown rejection reason " + code);
+            throw new WireFormatException("the space refused a request with the unknown reason code " + code);
         }
         return REFUSALS[code - 1];
     }

@@ -20,8 +20,9 @@ import org.gridspace.wire.Operation.Waiting;
 
 /**
  * A message from a client to a space. Times are durations in milliseconds, with {@link Long#MAX_VALUE} for unlimited.
- * Numbers are never negative, and transaction 0 means none. Of several templates, any one must match. The client
- * chooses each sequence number, which is at least 1, is unique within the session and is repeated in the reply.
+ * Numbers are never negative, and transaction 0 means none. If a request has several templates, an entry needs to match
+ * only one of them. The client chooses each sequence number, which is at least 1, is unique within the session and is
+ * repeated in the reply.
  */
 public sealed interface Request permits Request.Plain, Operation, PieceRequest, AccessRequest {
     /** Returns the sequence number of this request within its session. */

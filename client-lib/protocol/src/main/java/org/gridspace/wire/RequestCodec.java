@@ -67,7 +67,7 @@ public final class RequestCodec {
         }
         int count = frame.count(WireLimits.BATCH_MESSAGES, MIN_MESSAGE_BYTES + 1, "messages in a batch");
         if (count == 0) {
-            throw new WireFormatException("the batch is empty");
+            throw new WireFormatException("malformed request: the batch is empty");
         }
         var requests = new ArrayList<Request>(count);
         for (int i = 0; i < count; i++) {
@@ -161,7 +161,7 @@ public final class RequestCodec {
     private static Request readGuarded(long sequence, WireReader in) throws WireFormatException {
         int count = in.count(RequestLimits.GUARDS, MIN_GUARD_BYTES, "guards in a request");
         if (count == 0) {
-            throw new WireFormatException("a guarded request has no guard");
+            throw new WireFormatException("malformed request: it is marked as guarded by locks, but names no lock");
         }
         var guards = new ArrayList<Request.Guard>(count);
         for (int i = 0; i < count; i++) {
@@ -170,9 +170,10 @@ public final class RequestCodec {
         // Not limited to the frame size: in the log, the request also contains the leases that the space filled in.
         WireReader message = in.slice(in.number(Integer.MAX_VALUE, "length of a guarded request"));
         if (message.peek() == Opcode.GUARDED || !(readMessage(message) instanceof Operation.Guardable request)) {
-            throw new WireFormatException("this kind of request cannot be guarded");
+            throw new WireFormatException("this kind of request cannot be guarded by a lock");
         } else if (request.sequence() != sequence) {
-            throw new WireFormatException("a guarded request and its inner request have different sequence numbers");
+            throw new WireFormatException(
+                    "malformed request: a lock guard and the request that it wraps have different sequence numbers");
         }
         return new Request.Guarded(guards, request);
     }
@@ -238,7 +239,7 @@ public final class RequestCodec {
     private static List<Template> readTemplates(WireReader in) throws WireFormatException {
         int count = in.count(RequestLimits.TEMPLATES, MIN_TEMPLATE_BYTES, "templates");
         if (count == 0) {
-            throw new WireFormatException("the request has no template");
+            throw new WireFormatException("malformed request: it must have at least one template");
         }
         var templates = new ArrayList<Template>(count);
         for (int i = 0; i < count; i++) {

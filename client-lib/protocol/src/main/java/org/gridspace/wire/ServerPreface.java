@@ -40,7 +40,8 @@ public record ServerPreface(int version, int maxFrameBytes, int maxEntryBytes, U
         }
         int version = in.u16();
         if (in.u16() != 0) {
-            throw new WireFormatException("unknown flags in the server's preface");
+            throw new WireFormatException(
+                    "the server's first message has protocol flags that this release does not know");
         }
         var preface = new ServerPreface(version, in.u32(), in.u32(), new UUID(in.u64(), in.u64()));
         in.finish();

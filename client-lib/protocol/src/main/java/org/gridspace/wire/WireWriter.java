@@ -38,7 +38,8 @@ public final class WireWriter extends ByteWriter {
     @Override
     public void number(long value) {
         if (value < 0) {
-            throw new IllegalArgumentException("the number must not be negative: " + value);
+            throw new IllegalArgumentException(
+                    "cannot encode a negative number in an unsigned field of a message: " + value);
         }
         super.number(value);
     }

@@ -28,7 +28,7 @@ class RefusalMessagesTest {
     @Test
     void of_clearOrUnknownText_returnsItUnchanged() {
         for (String text : List.of(
-                "too many locks", "a text of a later release", "", "the lock is busy", "request was acknowledged")) {
+                "the session ended", "a text of a later release", "", "the lock is busy", "request was acknowledged")) {
             assertThat(RefusalMessages.of(text)).isEqualTo(text);
         }
     }

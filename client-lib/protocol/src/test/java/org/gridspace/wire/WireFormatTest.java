@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.gridspace.entry.EntryType;
+import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.junit.jupiter.api.Test;
 
@@ -87,9 +90,21 @@ class WireFormatTest {
         Samples.requestsSince3().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
         Samples.repliesSince3().forEach((name, reply) -> actual.put(name, HEX.formatHex(frame(reply))));
         var preface = new WireWriter(64);
-        ClientPreface.current().write(preface);
+        new ClientPreface(1, 3, WireLimits.FRAME_BYTES).write(preface);
         actual.put("client preface", HEX.formatHex(preface.toByteArray()));
         assertThat(lines(actual)).isEqualTo(golden("golden-v3.txt"));
+    }
+
+    @Test
+    void everyMessageSinceVersion4_hasItsGoldenBytes() throws Exception {
+        Map<String, String> actual = new LinkedHashMap<>();
+        var template = new Template(EntryType.NO_JOB_ENTRIES, new byte[0]);
+        var take = new Request.Match(7, MatchKind.TAKE, 0, template, 0, 0);
+        actual.put("Match without job entries", HEX.formatHex(frame(take)));
+        var preface = new WireWriter(64);
+        ClientPreface.current().write(preface);
+        actual.put("client preface", HEX.formatHex(preface.toByteArray()));
+        assertThat(lines(actual)).isEqualTo(golden("golden-v4.txt"));
     }
 
     @Test

@@ -1,6 +1,6 @@
 package org.gridspace.junit;
 
-import org.gridspace.weaving.Attachment;
+import org.gridspace.weaving.AgentAttacher;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -17,6 +17,6 @@ public final class GridLambdas implements BeforeAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        Attachment.weave(context.getRequiredTestClass());
+        AgentAttacher.weave(context.getRequiredTestClass());
     }
 }

@@ -12,7 +12,7 @@ import org.gridspace.annotation.PublicApi;
  * task completes, fails or is killed. A task that loses the lock loses its access to the grid at the same moment. Its
  * later writes are rejected, so the next owner never sees late changes in the space.
  *
- * <p>Each job has its own namespace of locks, which is separate from those of other jobs and from that of
+ * <p>Each job has its own namespace of locks, which is separate from the namespaces of other jobs and of
  * {@code Grid.lock}. A master cannot acquire a job lock.
  *
  * <p>All methods throw {@link JobSpaceException} under the same conditions as the methods of {@link JobOperations}.

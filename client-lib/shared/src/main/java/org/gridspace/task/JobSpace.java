@@ -151,7 +151,7 @@ public interface JobSpace extends JobOperations {
     /**
      * Returns the state that this task, or an earlier attempt of it, last saved with {@link #checkpoint}.
      *
-     * @return the state, or an empty {@code Optional} if there is no checkpoint
+     * @return the state, or an empty {@code Optional} if there is no checkpoint, or if it comes from an untrusted worker and contains a class that the job does not accept
      * @throws JobSpaceException if a checkpoint exists but cannot be read, for example because its class is missing
      */
     <T extends Serializable> Optional<T> restore();

@@ -12,8 +12,8 @@ import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task that applies a function which a JDK future, such as a {@code CompletableFuture} stage, has submitted to a
- * grid. For internal use only.
+ * Runs one stage of a {@code CompletableFuture} as a grid task, by calling the stage's function with the stage's
+ * argument. For internal use only.
  *
  * @param function a {@code Supplier}, {@code Runnable}, {@code Function}, {@code Consumer}, {@code BiFunction} or
  *     {@code BiConsumer}

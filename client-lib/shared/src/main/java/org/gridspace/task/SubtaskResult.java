@@ -5,9 +5,12 @@ import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry that stores the outcome of a {@link Subtask} that ran separately from its parent task. It is written by the
- * worker that ran the subtask. In a template, null fields match any value.
+ * The outcome of a {@link Subtask} that was submitted by a worker of the previous release (commit {@code 95a6a2da}). In
+ * a template, null fields match any value.
+ *
+ * @deprecated replaced by {@link SubtaskResultEntry}, which also names the top-level task
  */
+@Deprecated
 @Internal
 public final class SubtaskResult extends JobBound {
     private static final long serialVersionUID = 1L;
@@ -16,7 +19,7 @@ public final class SubtaskResult extends JobBound {
     public @Nullable Long subtask;
     /** Whether the subtask returned normally. */
     public @Nullable Boolean returned;
-    /** The Java serialization of the return value, or of the thrown exception if it is serializable. */
+    /** The serialized return value or exception, followed by an authentication code if the worker is trusted. */
     public byte @Nullable [] value;
     /** A description of the failure. */
     public @Nullable String message;

@@ -5,8 +5,8 @@ import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the function that packs a subtask together with the values of the program's static fields. For internal use by
- * Gridspace, both inside and outside the sandbox.
+ * Holds the function that serializes a subtask together with the values of the program's static fields. For internal
+ * use by Gridspace, both inside and outside the sandbox.
  */
 @Internal
 public final class Subtasks {

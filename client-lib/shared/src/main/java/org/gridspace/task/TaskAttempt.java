@@ -5,7 +5,7 @@ import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry that records that a worker is running a task. The worker writes it after the task has run for a short time,
+ * An entry which shows that a worker is running a task. The worker writes it after the task has run for a short time,
  * and removes it just before writing the result. An entry that is left over therefore marks an attempt whose worker was
  * lost or returned the task unfinished. The entry is removed when the job ends. In a template, null fields match any
  * value.

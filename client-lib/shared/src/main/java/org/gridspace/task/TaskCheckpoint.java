@@ -5,8 +5,9 @@ import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry that stores the state a task saved with {@link JobSpace#checkpoint} in case it has to run again. There is
- * one entry per task, and it is removed when the job ends. In a template, null fields match any value.
+ * The entry that stores a task's checkpoint: the state that the task saved with {@link JobSpace#checkpoint} for use if
+ * it runs again. There is one entry per task, and it is removed when the job ends. In a template, null fields match any
+ * value.
  */
 @Internal
 public final class TaskCheckpoint extends JobBound {

@@ -24,7 +24,8 @@ public final class TaskHost {
      */
     public static void install(Supplier<JobSpace> host) {
         if (!HOST.compareAndSet(null, host)) {
-            throw new IllegalStateException("a task host is already installed in this process");
+            throw new IllegalStateException(
+                    "this process is already set up to run tasks; a second TaskHost cannot be installed");
         }
     }
 

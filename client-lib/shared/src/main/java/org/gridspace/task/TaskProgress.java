@@ -5,9 +5,9 @@ import org.gridspace.annotation.PublicApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry that stores the progress a task reported with {@link JobSpace#progress}. There is one entry per task, and
- * it is removed when the job ends. A master can read it through {@code grid.space()}. In a template, null fields match
- * any value.
+ * The entry that stores the progress that a task reported with {@link JobSpace#progress}. There is one entry per task,
+ * and it is removed when the job ends. A master can read it through {@code grid.space()}. In a template, null fields
+ * match any value.
  */
 @PublicApi
 public final class TaskProgress extends JobBound {

@@ -4,7 +4,7 @@ import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Java agent that weaves a program's classes as they are loaded. It is started by
+ * The Java agent that rewrites (weaves) a program's classes as they are loaded. It is started by
  * {@code -javaagent:gridspace-client.jar}. Weaving lets the program share objects with other processes and send its
  * lambdas to workers of the previous release.
  */
@@ -27,7 +27,7 @@ public final class Agent {
     }
 
     /**
-     * Called by the JVM if the manifest of the program's own jar names the agent, or if {@link Attachment} loads it.
+     * Called by the JVM if the manifest of the program's own jar names the agent, or if {@link AgentAttacher} loads it.
      */
     public static void agentmain(String options, Instrumentation instrumentation) {
         premain(options, instrumentation);

@@ -12,7 +12,8 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * The information that the weaver needs about a referenced class, read from its class file. Immutable.
+ * The information that the bytecode rewriter ({@link SharedMemoryWeaver}) needs about a referenced class, read from its
+ * class file. Immutable.
  *
  * @param superName the name of the superclass; null only for {@link Object}
  * @param fields the fields in class file order

@@ -16,9 +16,9 @@ import org.objectweb.asm.tree.analysis.BasicValue;
 import org.objectweb.asm.tree.analysis.Frame;
 
 /**
- * Finds fields that have a {@code java.util.concurrent} interface type and are assigned only objects that were created
- * elsewhere. Such an object may be a grid synchronizer, such as the result of {@code grid.queue}, so it can be checked
- * only at run time, when it is shared. Stateless.
+ * Finds fields that have a {@code java.util.concurrent} interface type and only receive objects that were created
+ * elsewhere, such as constructor arguments. Such an object may be a grid synchronizer, such as the result of
+ * {@code grid.queue}, so whether the object can be shared is known only at run time. Stateless.
  */
 final class InjectedFields {
     private static final Set<String> INTERFACES = Set.of(

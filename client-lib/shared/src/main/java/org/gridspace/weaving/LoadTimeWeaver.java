@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Weaves the shared objects and lambdas of a program's classes as they are loaded. Each warning or error is logged
- * once. Thread-safe.
+ * Rewrites (weaves) a program's classes as they are loaded, so that shared objects work across processes and lambdas
+ * are serializable. Each warning or error is logged once. Thread-safe.
  */
 final class LoadTimeWeaver {
     private static final System.Logger LOG = System.getLogger(LoadTimeWeaver.class.getName());

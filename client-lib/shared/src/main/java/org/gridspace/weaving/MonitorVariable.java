@@ -21,8 +21,8 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Tracks the local variable in which a compiler stores the lock object of a {@code synchronized} block, from the store
- * instruction to every read. Confined to the weaving of one method.
+ * Tracks the local variable in which a compiler stores the lock object of a {@code synchronized} block, from the
+ * instruction that stores the object to every instruction that reads it. Confined to the weaving of one method.
  */
 final class MonitorVariable {
     private final MethodNode method;

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 
 /**
- * The class file transformer with which the agent weaves a program's classes. It is a separate class because a modular
- * program may run without the {@code java.instrument} module. Thread-safe.
+ * The class file transformer with which the Java agent ({@link Agent}) rewrites a program's classes. It is a separate
+ * class because a modular program may run without the {@code java.instrument} module. Thread-safe.
  */
 final class ProgramTransformer implements ClassFileTransformer {
     /**

@@ -2,7 +2,10 @@ package org.gridspace.weaving;
 
 import java.util.Map;
 
-/** Lists the JDK methods that give reflective access to fields and thereby bypass woven code. Stateless. */
+/**
+ * Lists the JDK methods that give reflective access to fields and thereby bypass the rewritten (woven) bytecode that
+ * intercepts access to shared fields. Stateless.
+ */
 final class ReflectiveFieldAccess {
     private static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup.";
     private static final String CLASS = "java/lang/Class.";

@@ -21,8 +21,8 @@ final class SharedFieldRules {
             "is copied to each process, so its operations are atomic within one process"
                     + " only. Access it from synchronized methods of the shared class";
 
-    private static final String SYNCHRONIZED = "is not a shared object, so its synchronized methods exclude threads"
-            + " of one process only. Let it extend SharedObject, or access it"
+    private static final String SYNCHRONIZED = "is not a shared object, so its synchronized methods do not block"
+            + " threads in other processes. Make it extend SharedObject, or access it"
             + " from synchronized methods of the shared class";
 
     private static final Set<String> CONCURRENT_COLLECTIONS = Set.of(

@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** Maps JDK methods to the {@code SharedMemory} methods that replace them in woven code. Stateless. */
+/**
+ * Maps JDK methods to the {@code SharedMemory} methods that replace them when a program's bytecode is rewritten
+ * (woven). Stateless.
+ */
 final class SharedMemoryCalls {
     static final String OWNER = "org/gridspace/task/heap/SharedMemory";
     private static final Map<String, String> MONITOR_METHODS = Map.of(

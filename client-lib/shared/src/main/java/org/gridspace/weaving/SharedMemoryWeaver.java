@@ -11,9 +11,10 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Weaves a program's classes so that the fields and monitors of {@code org.gridspace.task.SharedObject} instances are
- * shared with other processes. All classes of a program must be passed to the weaver, because any class may lock an
- * object that turns out to be shared. The weaver does not load classes, and its output is deterministic. Thread-safe.
+ * Rewrites (weaves) the bytecode of a program's classes so that the fields and monitors of
+ * {@code org.gridspace.task.SharedObject} instances are shared with other processes. All classes of a program must be
+ * passed to the weaver, because any class may lock an object that turns out to be shared. The weaver does not load
+ * classes, and its output is deterministic. Thread-safe.
  */
 public final class SharedMemoryWeaver {
     private final ClassHierarchy hierarchy;
@@ -67,7 +68,7 @@ public final class SharedMemoryWeaver {
             hierarchy.register(classFile);
             usage = SharedObjectUsage.of(reader, classFile, hierarchy);
         } catch (IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("not a class file", e);
+            throw new IllegalArgumentException("cannot weave the data: it is not a class file", e);
         }
         if (usage.isWoven() || !usage.mentionsShared() && !usage.mayAccessShared()) {
             return unchanged(classFile, null);

@@ -12,7 +12,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 /**
  * Rewrites {@code synchronized} blocks so that they call {@code SharedMemory}. Two bytecode patterns are recognized:
  * javac and the Eclipse compiler duplicate the lock object on the stack, and the Kotlin compiler reloads it from the
- * variable that is used for the exit. Other patterns are not woven, because it is not certain that they exit the
+ * variable that is used for the exit. Other patterns are not rewritten, because it is not certain that they exit the
  * monitor that they entered. Stateless.
  */
 final class SynchronizedBlockWeaver {

@@ -8,7 +8,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Replaces calls to {@link Thread#getId} so that thread IDs are unique across processes. Programs store these IDs in
- * shared objects to record which thread owns them. Stateless.
+ * shared objects to record which thread owns an object. Stateless.
  */
 final class ThreadIdWeaver {
     private static final Set<String> NAMES = Set.of("getId", "threadId");

@@ -14,9 +14,9 @@ import org.objectweb.asm.tree.analysis.BasicValue;
 import org.objectweb.asm.tree.analysis.Frame;
 
 /**
- * Detects unwoven classes that use woven shared objects in a running program. This happens if a module lacks the Maven
- * plugin or an IDE has recompiled its classes. Such code would read and lock only the local copy of an object.
- * Stateless.
+ * Detects classes in a running program that use shared objects although Gridspace has not rewritten (woven) their
+ * bytecode. This happens if a module lacks the Maven plugin or an IDE has recompiled its classes. Such code would read
+ * and lock only the local copy of an object. Stateless.
  */
 public final class UnwovenCodeDetector {
     private static final String LAMBDA = "lambda$"; // lambdas run in tasks, where they are woven

@@ -5,7 +5,10 @@ import java.util.Set;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 
-/** Collects the warnings and errors for one class, without duplicates. Confined to the weaving of that class. */
+/**
+ * Collects the warnings and errors that occur while the bytecode of one class is rewritten (woven), without duplicates.
+ * Confined to the weaving of that class.
+ */
 final class WeavingDiagnostics {
     final Set<String> warnings = new LinkedHashSet<>();
     final Set<String> refusals = new LinkedHashSet<>();

@@ -5,8 +5,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 
 /**
- * A class loader that weaves a program's classes without a Java agent, so that its lambdas are serializable and its
- * shared objects work across processes. The original class files remain available as resources.
+ * A class loader that rewrites (weaves) a program's classes without a Java agent, so that the program's lambdas are
+ * serializable and its shared objects work across processes. The original class files remain available as resources.
  */
 public class WeavingLoader extends URLClassLoader {
     static {

@@ -28,8 +28,8 @@ class AgentTest {
                 public static void main(String[] arguments) {
                     var cell = new Cell();
                     cell.up();
-                    org.gridspace.weaving.Attachment.weave(Cell.class);
-                    org.gridspace.weaving.Attachment.weave(Main.class);
+                    org.gridspace.weaving.AgentAttacher.weave(Cell.class);
+                    org.gridspace.weaving.AgentAttacher.weave(Main.class);
                     synchronized (cell) { System.out.append(cell.up() + " " + Thread.holdsLock(cell)); }
                 }
             }

@@ -189,7 +189,7 @@ class WeavingRulesTest {
                 "class A extends SharedObject { ConcurrentHashMap<String, String> it; }|field A.it",
                 "class A extends SharedObject { Vector<String> it; }|field A.it",
                 "class A extends SharedObject { Set<Cell> it = Collections.synchronizedSet(new HashSet<>()); }|threads of one process",
-                "class P { synchronized void f() {} } class A extends SharedObject { List<P> it; }|Let it extend SharedObject",
+                "class P { synchronized void f() {} } class A extends SharedObject { List<P> it; }|Make it extend SharedObject",
                 "class A { ToIntFunction<Cell> f(Cell c) { c.n = 1; return System::identityHashCode; } }|refers to the method identityHashCode"
             })
     void weave_whatEachProcessHasForItself_warns(String source, String warning) {

@@ -2,15 +2,13 @@ package org.gridspace.code;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Stores captured values that are too large to send with every task that uses them. */
 @FunctionalInterface
 public interface BlobStore {
-    /**
-     * Minimum size, in bytes, of a value that is stored as a blob. Anything that fits into an entry is sent with its
-     * task, because workers of the previous release do not support blobs.
-     */
+    /** Minimum size, in bytes, of a task body that is stored as a blob. A smaller one fits into the task's entry. */
     int MIN_BLOB_BYTES = 7 << 20;
 
     /** A store that accepts nothing, so that every task contains all of its values. */
@@ -30,11 +28,21 @@ public interface BlobStore {
     @Nullable
     String store(Content content);
 
-    /**
-     * Returns the codec for the values that the job's tasks share, or null if they share none. Each task is shipped
-     * with the classes that it needs to read those values.
-     */
+    /** Returns the codec for the values that the job's tasks share, or null if they share none. */
     default @Nullable SharedValues shared() {
         return null;
     }
+
+    /** Returns the ID of the job whose inputs these are, or null if there is no job. */
+    default @Nullable UUID job() {
+        return null;
+    }
+
+    /** Returns the large values of the job, or null if every task is to contain its own. */
+    default @Nullable LargeValueRegistry largeValues() {
+        return null;
+    }
+
+    /** Takes over a use of one of those values' blobs, and releases it when the task has finished. */
+    default void keep(CountedBlob blob) {}
 }

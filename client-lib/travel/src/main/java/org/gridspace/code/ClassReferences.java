@@ -63,7 +63,7 @@ public record ClassReferences(
         try {
             return read(new ClassReader(classFile));
         } catch (ArrayIndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("not a class file", e);
+            throw new IllegalArgumentException("cannot analyze a class of the task: the data is not a class file", e);
         }
     }
 

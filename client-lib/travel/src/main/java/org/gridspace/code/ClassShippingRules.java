@@ -3,16 +3,18 @@ package org.gridspace.code;
 import java.lang.module.ModuleFinder;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import org.gridspace.weaving.GridspaceClassDetector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a class is provided by the sandbox, belongs to the Gridspace library that stays on the master, or
- * belongs to the program. Immutable.
+ * Sorts classes into three groups: classes that the sandbox already provides on workers, classes of the Gridspace
+ * library, which stay on the master, and the program's own classes. Immutable.
  *
  * <p>The sandbox provides the JDK, {@code org.gridspace.task} and {@code net.jini.core.entry}. The library consists of
  * the Jini packages and the rest of {@code org.gridspace}, except for the examples and for classes in the same jar or
@@ -20,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * in the same class, or be packaged into one jar with the library.
  */
 public final class ClassShippingRules {
-    private static final String PARCEL = "org/gridspace/parcel/";
     private static final String TASK_API = "org/gridspace/task/";
     private static final String ENTRIES = "net/jini/core/entry/";
     private static final Set<String> JDK_PACKAGES = jdkPackages();
@@ -39,6 +40,7 @@ public final class ClassShippingRules {
     private final Set<String> taskLocations;
     private final @Nullable ClassLoader loader;
     private final Set<String> packagePrefixes;
+    private final Map<Class<?>, Boolean> programClasses = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
      * Creates the rules for one task.
@@ -46,10 +48,6 @@ public final class ClassShippingRules {
      * @param taskLocations the jars and directories of the classes of the task's objects
      * @param taskClasses the names of those classes
      */
-    ClassShippingRules(Set<String> taskLocations, Collection<String> taskClasses) {
-        this(taskLocations, taskClasses, null);
-    }
-
     private ClassShippingRules(
             Set<String> taskLocations, Collection<String> taskClasses, @Nullable ClassLoader loader) {
         this.loader = loader;
@@ -85,7 +83,6 @@ public final class ClassShippingRules {
             return true;
         }
         return GridspaceClassDetector.has(internalName)
-                && !internalName.startsWith(PARCEL)
                 && (location.equals(LIBRARY_LOCATION) || !taskLocations.contains(location));
     }
 
@@ -97,31 +94,30 @@ public final class ClassShippingRules {
     public boolean isProgram(String internalName, String location) {
         return !isProvidedBySandbox(internalName)
                 && !isLibrary(internalName, location)
-                && !internalName.startsWith(PARCEL)
                 && (!isJar(location) || packagePrefixes.contains(packagePrefix(internalName)));
     }
 
     /** Like {@link #isProgram(String, String)}, for a loaded class. */
     public boolean isProgram(Class<?> loaded) {
-        return isProgram(loaded.getName().replace('.', '/'), ClassFile.locationOf(loaded));
+        Boolean known = programClasses.get(loaded);
+        if (known == null) {
+            known = isProgram(loaded.getName().replace('.', '/'), ClassFile.locationOf(loaded));
+            programClasses.put(loaded, known);
+        }
+        return known;
+    }
+
+    /** Returns the prefixes, such as {@code com.acme.}, that identify the program's classes in any package. */
+    Set<String> projectPrefixes() {
+        return packagePrefixes.stream()
+                .filter(prefix -> prefix.contains("/"))
+                .map(prefix -> prefix.replace('/', '.') + ".")
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether {@code type} belongs to the same program as {@code known}. */
     public static boolean isProgram(Class<?> type, Class<?> known) {
         return type.getClassLoader() != null && forTaskClass(known).isProgram(type);
-    }
-
-    /** Returns the rules for a task with the given classes. */
-    public static ClassShippingRules of(TaskClasses classes) {
-        Set<String> locations = new HashSet<>();
-        Set<String> names = new HashSet<>();
-        for (Set<Class<?>> some : List.of(classes.needed(), classes.capturingClasses())) {
-            for (Class<?> each : some) {
-                locations.add(ClassFile.locationOf(each));
-                names.add(each.getName());
-            }
-        }
-        return new ClassShippingRules(locations, names);
     }
 
     /** Returns the rules for the objects that a task of the given class holds. */
@@ -145,7 +141,7 @@ public final class ClassShippingRules {
      * Returns the package prefix that identifies a project: {@code com/acme} for {@code com/acme/shop/Order}, or three
      * segments, such as {@code org/apache/commons}, where many projects share the first two.
      */
-    private static String packagePrefix(String internalName) {
+    public static String packagePrefix(String internalName) {
         String[] parts = internalName.replace('.', '/').split("/");
         int most = parts.length > 2 && UMBRELLA_ORGANIZATIONS.contains(parts[1]) ? 3 : 2;
         return String.join("/", Arrays.asList(parts).subList(0, Math.min(most, parts.length - 1)));

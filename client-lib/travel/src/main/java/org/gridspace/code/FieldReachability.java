@@ -35,10 +35,10 @@ import org.objectweb.asm.tree.MethodNode;
  * Determines which fields of the program's classes a task may use, by following method calls in its bytecode. Unrelated
  * code in the same class therefore does not affect the task.
  *
- * <p>If a class may have instances, every method that the JDK or a library could call is reachable. Constructors,
- * static methods, private methods and methods that cannot override a library method are reachable only if reachable
- * code references them, regardless of their annotations. Methods that only reflection could call are followed last; the
- * fields that they use are optional rather than required. Single-use and confined to one thread.
+ * <p>In a class that may be instantiated, every method that the JDK or a library could call counts as reachable.
+ * Constructors, static methods, private methods and methods that cannot override a library method are reachable only if
+ * reachable code references them, regardless of their annotations. Methods that only reflection could call are followed
+ * last; the fields that they use are optional rather than required. Single-use and confined to one thread.
  */
 public final class FieldReachability {
     private static final Set<String> SERIALIZATION =
@@ -65,6 +65,8 @@ public final class FieldReachability {
     private final Set<String> instanceFields = new HashSet<>();
     private final Set<String> neededFields = new HashSet<>();
     private final Map<Object, Field> constants = new IdentityHashMap<>();
+    private final Set<String> assignedStatics = new HashSet<>();
+    private final Set<String> strings = new HashSet<>();
     private final List<ParsedClass> enums = new ArrayList<>();
 
     private record ClassKey(String name, ClassLoader loader) {}
@@ -164,6 +166,16 @@ public final class FieldReachability {
      */
     Map<Object, Field> constants() {
         return constants;
+    }
+
+    /** Returns the string constants in the code that the task calls directly or indirectly, but not by reflection. */
+    Set<String> strings() {
+        return strings;
+    }
+
+    /** Returns whether the code may assign a static field with the given simple name. */
+    boolean assignsStatic(String name) {
+        return assignedStatics.contains(name);
     }
 
     private void useConstant(String owner, String name, ClassLoader loader) {
@@ -313,6 +325,9 @@ public final class FieldReachability {
         if (instruction instanceof FieldInsnNode field) {
             boolean isStatic = field.getOpcode() == Opcodes.GETSTATIC || field.getOpcode() == Opcodes.PUTSTATIC;
             use(isStatic, field.owner, field.name, field.desc, loader);
+            if (field.getOpcode() == Opcodes.PUTSTATIC) {
+                assignedStatics.add(field.name);
+            }
         } else if (instruction instanceof MethodInsnNode call) {
             pending.add(() -> invoke(call.owner, call.name, call.desc, loader));
         } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
@@ -325,6 +340,8 @@ public final class FieldReachability {
                 && constant.cst instanceof Type type
                 && type.getSort() == Type.OBJECT) {
             pending.add(() -> markClassLiteral(type.getInternalName(), loader));
+        } else if (isNeeded && instruction instanceof LdcInsnNode constant && constant.cst instanceof String text) {
+            strings.add(text);
         }
     }
 

@@ -3,7 +3,7 @@ package org.gridspace.code;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import org.gridspace.weaving.Attachment;
+import org.gridspace.weaving.AgentAttacher;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -18,7 +18,7 @@ final class GeneratedClasses {
     private static final ClassValue<byte[]> BYTES = new ClassValue<>() {
         @Override
         protected byte[] computeValue(Class<?> type) {
-            byte[] bytes = mayBeGenerated(type) ? Attachment.bytesOf(type) : null;
+            byte[] bytes = mayBeGenerated(type) ? AgentAttacher.bytesOf(type) : null;
             return bytes == null ? NONE : withEnclosingMethod(type, bytes);
         }
     };

@@ -11,10 +11,10 @@ import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Rewrites a class of the program for the sandbox, where its static fields receive the values that they have in the
- * master. The rewritten static initializer creates only enum constants and synthetic fields. The rest of the original
- * initializer moves to separate methods: one for each field, which recreates a value that cannot be serialized, and one
- * for each side effect on the process, such as loading native code. Stateless.
+ * Rewrites a class of the program so that, in the sandbox, its static fields receive the master's values instead of
+ * being initialized again. The rewritten static initializer creates only enum constants and synthetic fields. The rest
+ * of the original initializer moves to separate methods: one for each field, which recreates a value that cannot be
+ * serialized, and one for each side effect on the process, such as loading native code. Stateless.
  */
 final class InitializerStripper {
     /** Name prefix of the methods that recreate the value of a field. */

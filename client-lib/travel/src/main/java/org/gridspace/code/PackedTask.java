@@ -5,20 +5,21 @@ import java.util.Set;
 /**
  * A serialized task and its code, ready to be sent to a worker. Treated as immutable.
  *
- * @param bytes the serialized task; see {@link TaskSerializer}
+ * @param bytes the serialized task; see {@link org.gridspace.travel.TaskEnvelope}
  * @param code the classes and resources that the task needs on the worker
- * @param java the oldest Java feature version that can load the program's own classes, or 0 if the jar contains those
- *     classes
+ * @param java the oldest Java feature version that can load the program's own classes, or 0 if it is unknown
  * @param usesSharedObjects whether the task uses shared objects
  * @param libraryClasses the names of the library classes of which the task holds instances; these classes are allowed in
  *     its result, even from an untrusted worker
+ * @param holdsRandom whether the task holds a random number generator that is reseeded by task number
  */
-public record PackedTask(byte[] bytes, CodeJar code, int java, boolean usesSharedObjects, Set<String> libraryClasses) {
-    /** Returns whether the task requires a worker that has the program's class path. */
-    public boolean hasProgram() {
-        return java != 0;
-    }
-
+public record PackedTask(
+        byte[] bytes,
+        CodeJar code,
+        int java,
+        boolean usesSharedObjects,
+        Set<String> libraryClasses,
+        boolean holdsRandom) {
     @Override
     public String toString() {
         return "PackedTask[" + bytes.length + " bytes, " + code + "]";

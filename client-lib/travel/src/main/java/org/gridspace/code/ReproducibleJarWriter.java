@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.gridspace.travel.ProgramPath;
+import org.gridspace.travel.ClassPathListCodec;
 
 /**
  * Writes jars whose bytes depend only on the names and contents of their files. Entries are sorted, have a fixed
@@ -28,17 +28,17 @@ public final class ReproducibleJarWriter {
     public static byte[] write(SortedMap<String, byte[]> files) {
         var buffer = new ByteArrayOutputStream();
         try (var jar = new ZipOutputStream(buffer)) {
-            byte[] path = files.get(ProgramPath.FILE);
+            byte[] path = files.get(ClassPathListCodec.FILE);
             if (path != null) { // Readers expect the class path list to be the first entry.
-                write(ProgramPath.FILE, path, jar);
+                write(ClassPathListCodec.FILE, path, jar);
             }
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
-                if (!file.getKey().equals(ProgramPath.FILE)) {
+                if (!file.getKey().equals(ClassPathListCodec.FILE)) {
                     write(file.getKey(), file.getValue(), jar);
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write to an in-memory buffer", e);
+            throw new UncheckedIOException("cannot build the task's jar in memory", e);
         }
         return buffer.toByteArray();
     }

@@ -1,36 +1,55 @@
 package org.gridspace.code;
 
 import java.io.IOException;
-import java.io.NotSerializableException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.gridspace.code.result.ObjectInstantiator;
-import org.gridspace.graph.ObjectGraph;
+import org.gridspace.code.stored.ObjectInstantiator;
+import org.gridspace.code.stored.SharedValueFormat;
+import org.gridspace.graph.CannotTravel;
+import org.gridspace.graph.RefusedClassException;
+import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.heap.EmptyObjectFactory;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.ProcessLocalTypes;
 import org.gridspace.task.heap.Woven;
+import org.gridspace.travel.TaskDataKey;
+import org.gridspace.travel.allow.ClassPatterns;
+import org.gridspace.travel.allow.DeserializationHookPolicy;
+import org.gridspace.travel.allow.ResultAllowList;
+import org.gridspace.travel.allow.SerialStreamFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes and deserializes the field values of shared objects in a program that runs outside the sandbox. The bytes
- * may come from tasks, so they are filtered like results: only JDK value classes and selected other classes are
- * allowed. Thread-safe.
+ * may come from untrusted workers, so they are read with the same class restrictions as task results, unless the job's
+ * key authenticates them. Thread-safe.
  */
 public final class SharedValues {
     private static final System.Logger LOG = System.getLogger(SharedValues.class.getName());
     private static final String REMEDY = ". Share its underlying data instead, or make the shared object's field"
             + " transient so that each process has its own value";
 
-    private final Set<String> ownClasses;
+    private final ResultAllowList allowed;
+    private final @Nullable TaskDataKey key;
     private final ClassLoader loader;
-    private final boolean isPlain;
+    private final Origin origin;
     /** A class of the program, which determines the other classes that belong to the program. */
     private volatile @Nullable Class<?> program;
 
     private final Set<Class<?>> shared = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> warnedClasses = ConcurrentHashMap.newKeySet();
-    private TaskClasses classes = TaskClasses.NONE; // Guarded by this.
+
+    /** The processes that write the values. */
+    private enum Origin {
+        /** Any program, whose shared classes are woven. */
+        NAMED,
+        /** Any program, whose shared classes need not be woven. */
+        NAMED_PLAIN,
+        /** The master and the workers of one job. */
+        JOB,
+        /** Only this process. */
+        JOB_IN_PROCESS
+    }
 
     /**
      * Creates a codec for the values of a group of shared objects.
@@ -40,28 +59,51 @@ public final class SharedValues {
      * @param loader the loader for those classes
      */
     public SharedValues(Set<String> ownClasses, ClassLoader loader) {
-        this(ownClasses, loader, false);
+        this(ownClasses, loader, Origin.NAMED, new byte[0]);
     }
 
-    private SharedValues(Set<String> ownClasses, ClassLoader loader, boolean isPlain) {
-        this.ownClasses = ownClasses;
+    private SharedValues(Set<String> ownClasses, ClassLoader loader, Origin origin, byte[] ownerKey) {
+        var hooks = new DeserializationHookPolicy(
+                type -> ownClasses.contains(type.getName()) || isProgram(type), ClassPatterns.NONE);
+        this.allowed = new ResultAllowList(hooks, Set.of(), loader);
+        this.key = ownerKey.length == 0 ? null : new TaskDataKey(ownerKey);
         this.loader = loader;
-        this.isPlain = isPlain;
+        this.origin = origin;
+    }
+
+    private SharedValues(ResultAllowList allowed, @Nullable TaskDataKey key, Origin origin) {
+        this.allowed = allowed;
+        this.key = key;
+        this.loader = allowed.loader();
+        this.origin = origin;
     }
 
     /**
-     * Creates a codec for a job. Its tasks may create instances of classes that the master has never shared, so all
-     * classes of the same program as {@code program} are allowed.
+     * Creates a codec for a job.
+     *
+     * @param key authenticates the values that the master and trusted tasks write; null if the job has no key
      */
-    public static SharedValues ofJob(Set<String> ownClasses, ClassLoader loader, Class<?> program) {
-        var values = new SharedValues(ownClasses, loader);
-        values.program = program;
-        return values;
+    public static SharedValues ofJob(ResultAllowList allowed, @Nullable TaskDataKey key) {
+        return new SharedValues(allowed, key, Origin.JOB);
     }
 
-    /** Creates a codec for a program whose shared classes do not have to be woven. */
-    public static SharedValues plain(Set<String> ownClasses, ClassLoader loader) {
-        return new SharedValues(ownClasses, loader, true);
+    /** Creates a codec for a job whose tasks all run in this process. */
+    public static SharedValues ofJobInProcess(ResultAllowList allowed) {
+        return new SharedValues(allowed, null, Origin.JOB_IN_PROCESS);
+    }
+
+    /**
+     * Creates a codec for a named object.
+     *
+     * @param ownerKey authenticates the values that the owner's programs and workers write; empty if there is no key
+     */
+    public static SharedValues named(Set<String> ownClasses, ClassLoader loader, byte[] ownerKey) {
+        return new SharedValues(ownClasses, loader, Origin.NAMED, ownerKey);
+    }
+
+    /** Like {@link #named}, for a program whose shared classes do not have to be woven. */
+    public static SharedValues plain(Set<String> ownClasses, ClassLoader loader, byte[] ownerKey) {
+        return new SharedValues(ownClasses, loader, Origin.NAMED_PLAIN, ownerKey);
     }
 
     /**
@@ -70,20 +112,28 @@ public final class SharedValues {
      * @throws IllegalArgumentException if the value cannot be serialized; the message names the cause
      */
     public byte[] write(Object value) {
-        Class<?> known = program;
-        ClassShippingRules rules = ClassShippingRules.forTaskClass(known == null ? value.getClass() : known);
         try {
-            TaskObjectOutputStream.Written written = TaskSerializer.write(value, Set.of(), rules, BlobStore.NONE);
-            addClasses(written.classes());
-            return written.bytes();
-        } catch (IllegalArgumentException e) {
-            if (e.getCause() instanceof NotSerializableException cause) {
-                throw new IllegalArgumentException(
-                        NotSerializableExplainer.explainValue(value, String.valueOf(cause.getMessage())) + REMEDY,
-                        cause);
-            }
-            throw e;
+            return serialize(value);
+        } catch (CannotTravel e) {
+            throw new IllegalArgumentException(e.getMessage() + REMEDY, e);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot serialize a shared value: " + e, e);
         }
+    }
+
+    /** Authenticates a serialized value, if this codec has a key. */
+    public byte[] seal(byte[] serialized) {
+        return key == null ? serialized : key.sign(purpose(), 0, serialized);
+    }
+
+    private String purpose() {
+        return origin == Origin.JOB ? TaskDataKey.SHARED_OBJECT : TaskDataKey.NAMED_OBJECT;
+    }
+
+    /** The reader of an authenticated value runs all deserialization methods, unless the value's form skips them. */
+    private byte[] serialize(Object value) throws IOException {
+        byte[] guarded = key == null ? null : allowed.skippedHooks().writeIfAffected(value, WriteHooks.PLAIN);
+        return guarded == null ? SharedValueFormat.write(value) : guarded;
     }
 
     /** See {@link org.gridspace.task.heap.HeapPort#shares}. */
@@ -102,7 +152,6 @@ public final class SharedValues {
         if (!element.isPrimitive()
                 && !ClassShippingRules.isProvidedBySandbox(element.getName().replace('.', '/'))) {
             program = element;
-            addClasses(new TaskClasses(Set.of(element), Set.of(), Set.of(), Set.of()));
         }
     }
 
@@ -119,23 +168,6 @@ public final class SharedValues {
                                 + captured.getClass().getName() + " that it captures: " + remedy));
     }
 
-    private synchronized void addClasses(TaskClasses more) {
-        TaskClasses all = classes.and(more);
-        if (!all.equals(classes)) {
-            classes = all;
-        }
-    }
-
-    /** Returns the classes of all values written so far, which tasks need to read those values. */
-    public synchronized TaskClasses classes() {
-        return classes;
-    }
-
-    /** Returns the number of classes that tasks need to read the values written so far. */
-    public int classCount() {
-        return classes().needed().size();
-    }
-
     /**
      * Deserializes a value written by {@link #write} or by a sandbox process. This runs the program's code, which may
      * throw anything.
@@ -144,31 +176,29 @@ public final class SharedValues {
      */
     @SuppressWarnings("checkstyle:IllegalCatch")
     public @Nullable Object read(byte[] bytes) {
-        ResultFilter filter = filter(bytes.length);
         try {
-            if (program != null && ObjectGraph.isGraph(bytes)) {
-                return ObjectGraph.read(bytes, loader, new UntrustedReadHooks(filter, bytes.length));
-            }
-            return TaskSerializer.deserialize(bytes, loader, filter);
-        } catch (IOException | ClassNotFoundException | RuntimeException | StackOverflowError | LinkageError e) {
+            return origin == Origin.JOB_IN_PROCESS || key != null && key.verifies(purpose(), 0, bytes)
+                    ? SharedValueFormat.read(bytes, loader, allowed.skippedHooks())
+                    : SharedValueFormat.readUntrusted(bytes, allowed);
+        } catch (RefusedClassException e) {
             throw new IllegalArgumentException(
-                    filter.refused()
-                            .map(what -> "a shared value was rejected by the deserialization filter because of " + what)
-                            .orElse("cannot deserialize a shared value: " + e),
-                    e);
+                    "a shared value was refused: " + (origin == Origin.JOB ? e.getMessage() : e.problem()), e);
+        } catch (IOException | ClassNotFoundException | RuntimeException | StackOverflowError | LinkageError e) {
+            throw new IllegalArgumentException("cannot deserialize a shared value: " + e, e);
         }
     }
 
-    private ResultFilter filter(int length) {
-        var filter = new ResultFilter(ownClasses, length);
+    private boolean isProgram(Class<?> type) {
         Class<?> known = program;
-        return known == null ? filter : filter.of(known);
+        return known != null && ClassShippingRules.isProgram(type, known);
     }
 
     /** See {@link org.gridspace.task.heap.HeapPort#make}. */
     public HeapObject make(String type) {
         Class<?> found = found(type);
-        if (!isPlain || Woven.class.isAssignableFrom(found) || !HeapObject.class.isAssignableFrom(found)) {
+        if (origin != Origin.NAMED_PLAIN
+                || Woven.class.isAssignableFrom(found)
+                || !HeapObject.class.isAssignableFrom(found)) {
             return EmptyObjectFactory.make(found);
         }
         try {
@@ -193,10 +223,17 @@ public final class SharedValues {
                             + ". Every program that shares the object needs a class with this name",
                     e);
         }
-        if (!filter(0).allows(found)) {
+        if (!SerialStreamFilter.allows(allowed, found) && !isSharedLibraryClass(found)) {
             throw new IllegalArgumentException(
                     "cannot create a shared object of class " + type + ", which does not belong to this program");
         }
         return found;
+    }
+
+    /** Returns whether a shared class, or the element type of a shared array, is one that results may contain. */
+    private boolean isSharedLibraryClass(Class<?> type) {
+        return type.isArray()
+                ? isSharedLibraryClass(type.getComponentType())
+                : shared.contains(type) || allowed.allowsInstances(type);
     }
 }

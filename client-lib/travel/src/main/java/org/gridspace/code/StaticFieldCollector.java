@@ -1,7 +1,9 @@
 package org.gridspace.code;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,6 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.weaving.GridspaceClassDetector;
@@ -24,14 +28,13 @@ import org.objectweb.asm.tree.FieldNode;
 
 /**
  * Collects the values that the program's static fields, and the fields of its enum constants, have when a task is
- * submitted. Small values are serialized for every task. A value of more than {@value #MAX_INLINE_BYTES} bytes is serialized when
- * a task first uses it, and that copy is reused until the field refers to another object. Thread-safe.
+ * submitted. A field with an immutable value is serialized again only when it has a new value. The other values are
+ * serialized with each task, except that large ones are sent only once ({@link LargeValueRegistry}). Thread-safe.
  */
 final class StaticFieldCollector {
-    private static final int MAX_INLINE_BYTES = 16_384;
 
     /** The values for a task that uses no static fields. */
-    static final FieldValues NOTHING = new FieldValues(new byte[0], new Object[0], TaskClasses.NONE, Map.of());
+    static final FieldValues NOTHING = new FieldValues(new byte[0], new Object[0], TaskClasses.NONE);
 
     private final List<UsedField> fields = new ArrayList<>();
     private final ClassShippingRules rules;
@@ -47,10 +50,9 @@ final class StaticFieldCollector {
      * @param others the remaining fields in the same layout, not yet serialized; they are written together with the
      *     task because they may share objects with it
      * @param classes the classes of the values that are already serialized
-     * @param stored the large values by resource name, which are shipped in the task's jar
      */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    record FieldValues(byte[] constant, @Nullable Object[] others, TaskClasses classes, Map<String, byte[]> stored) {}
+    record FieldValues(byte[] constant, @Nullable Object[] others, TaskClasses classes) {}
 
     /** A field that tasks use, and the way in which its most recent value is shipped. */
     private static final class UsedField {
@@ -62,14 +64,22 @@ final class StaticFieldCollector {
         private @Nullable Object seen;
         private char mode = TaskEnvelope.VALUE;
         private boolean isOmitted;
-        private byte @Nullable [] stored;
-        private TaskClasses classes = TaskClasses.NONE;
+        private boolean isAssigned;
 
         UsedField(ParsedClass owner, Field field, @Nullable Enum<?> constant, boolean isNeeded) {
             this.owner = owner;
             this.field = field;
             this.constant = constant;
             this.isNeeded = isNeeded;
+        }
+
+        /** Returns whether a task could change the field or its value without the program seeing it. */
+        boolean isWatched() {
+            if (constant != null || isOmitted || mode == TaskEnvelope.RECREATED) {
+                return false;
+            }
+            boolean isConstant = Modifier.isFinal(field.getModifiers()) && GraphSnapshot.isConstant(now);
+            return !isConstant && (isAssigned || !ImmutableValues.holdsOnlyConstants(field));
         }
 
         String key() {
@@ -88,7 +98,9 @@ final class StaticFieldCollector {
         for (FieldReachability.StaticUse use : reachability.statics()) {
             Field field = field(use.owner(), use.field().name);
             if (field != null) {
-                fields.add(new UsedField(use.owner(), field, null, use.isNeeded()));
+                var used = new UsedField(use.owner(), field, null, use.isNeeded());
+                used.isAssigned = reachability.assignsStatic(field.getName());
+                fields.add(used);
             }
         }
         for (ParsedClass tree : reachability.enums()) {
@@ -122,14 +134,15 @@ final class StaticFieldCollector {
     }
 
     /**
-     * Returns a flat list of pairs: the qualified name of each static field, followed by its label for messages.
+     * Returns a flat list of pairs: the qualified name of each static field that a task may change, followed by its label for messages.
      *
-     * @param home the class that declares the task's method and most likely uses the fields, or null if there is none
+     * @param homes supplies the class that declares the task's method and most likely uses the fields, or null if there is none
      */
-    List<String> labels(@Nullable ClassFile home) {
+    synchronized List<String> labels(Supplier<@Nullable ClassFile> homes) {
         List<String> labels = new ArrayList<>();
         for (UsedField each : fields) {
-            if (each.constant == null) {
+            if (each.isWatched()) {
+                ClassFile home = homes.get();
                 ClassFile own = home == null ? ClassFile.of(each.field.getDeclaringClass()) : home;
                 labels.add(each.field.getDeclaringClass().getName() + "." + each.field.getName());
                 labels.add(
@@ -173,11 +186,10 @@ final class StaticFieldCollector {
         }
         var immutable = new ArrayList<@Nullable Object>();
         var others = new ArrayList<@Nullable Object>();
-        Map<String, byte[]> stored = new LinkedHashMap<>();
-        TaskClasses classes = TaskClasses.NONE;
+
         for (UsedField each : fields) {
-            each.now = ObjectSubstituter.value(each.field, each.constant);
-            if (each.now != each.seen && !ObjectSubstituter.isImmutable(each.now)) {
+            each.now = valueOf(each.field, each.constant);
+            if (each.now != each.seen && !ImmutableValues.isImmutable(each.now)) {
                 classify(each, each.now);
                 order = List.of();
             }
@@ -187,20 +199,10 @@ final class StaticFieldCollector {
         }
         for (UsedField each : order) {
             Object value = each.now;
-            if (ObjectSubstituter.isImmutable(value)) {
+            if (ImmutableValues.isImmutable(value)) {
                 add(immutable, TaskEnvelope.VALUE, each, value);
             } else if (!each.isOmitted) {
-                add( // A recreated value may depend on the other fields.
-                        each.mode == TaskEnvelope.STORED ? immutable : others,
-                        each.mode,
-                        each,
-                        each.stored != null
-                                ? resource(each.stored)
-                                : each.mode == TaskEnvelope.RECREATED ? null : value);
-                if (each.stored != null) {
-                    stored.put(resource(each.stored), each.stored);
-                    classes = classes.and(each.classes);
-                }
+                add(others, each.mode, each, each.mode == TaskEnvelope.RECREATED ? null : value);
             }
         }
         if (!immutable.equals(lastConstant)) {
@@ -209,7 +211,26 @@ final class StaticFieldCollector {
             constantClasses = graph.classes();
             lastConstant = immutable;
         }
-        return new FieldValues(constant, byField(others), classes.and(constantClasses), stored);
+        return new FieldValues(constant, byField(others), constantClasses);
+    }
+
+    /**
+     * Returns the value of a field, regardless of its access modifier.
+     *
+     * @param object the instance, or null for a static field
+     * @throws IllegalArgumentException if the class's module does not open its package
+     */
+    private static @Nullable Object valueOf(Field field, @Nullable Object object) {
+        try {
+            field.setAccessible(true);
+            return field.get(object);
+        } catch (InaccessibleObjectException | IllegalAccessException e) {
+            Class<?> owner = field.getDeclaringClass();
+            throw new IllegalArgumentException(
+                    "cannot read the field `" + field.getName() + "` of " + owner.getName() + ": module-info.java of "
+                            + owner.getModule().getName() + " needs the line `opens " + owner.getPackageName() + ";`",
+                    e);
+        }
     }
 
     /**
@@ -260,10 +281,6 @@ final class StaticFieldCollector {
         return all;
     }
 
-    private static String resource(byte[] bytes) {
-        return "META-INF/gridspace/" + CodeJar.of(bytes).sha256();
-    }
-
     private static byte[] write(@Nullable Object[] values, TaskWriteHooks graph) {
         try {
             return ObjectGraph.write(values, graph);
@@ -274,22 +291,18 @@ final class StaticFieldCollector {
     }
 
     /**
-     * Decides how a new value of a field is shipped: with the task, in the jar, recreated on the worker, or not at all.
+     * Decides how a new value of a field is shipped: with the task, recreated on the worker, or not at all.
      */
     private void classify(UsedField used, @Nullable Object value) {
         used.seen = value;
         used.mode = TaskEnvelope.VALUE;
-        used.stored = null;
+
         used.isOmitted = false;
         var graph = new TaskWriteHooks(TaskAnalysis.UsedFields.NONE, rules, BlobStore.NONE);
         try {
-            byte[] written = ObjectGraph.write(value, graph);
+            ObjectGraph.write(value, OutputStream.nullOutputStream(), graph);
             if (graph.isProcessBound() && canBeRecreated(used, value)) {
                 used.mode = TaskEnvelope.RECREATED; // Typically a framework, whose objects are compared by identity.
-            } else if (written.length > MAX_INLINE_BYTES && !graph.usesSharedObjects()) {
-                used.mode = TaskEnvelope.STORED;
-                used.stored = written;
-                used.classes = graph.classes();
             }
         } catch (IOException | RuntimeException e) {
             if (canBeRecreated(used, value)) {

@@ -3,7 +3,6 @@ package org.gridspace.code;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,20 +10,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.gridspace.code.ClassReferences.Member;
 import org.gridspace.graph.UnsafeFieldAccessor;
-import org.gridspace.travel.ProgramPath;
+import org.gridspace.travel.ClassPathListCodec;
+import org.gridspace.travel.allow.TaskCodeClasses;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cached analysis of all tasks that consist of the same classes: the fields that they use and the jar that is
- * shipped with them. Thread-safe.
+ * The cached result of analyzing a task's code: the fields that the task uses and the jar that is shipped with it. All
+ * tasks that consist of the same classes share one instance. Thread-safe.
  */
 final class TaskAnalysis {
     /** The placeholder for a task that has not been analyzed yet. */
-    static final TaskAnalysis UNKNOWN = new TaskAnalysis(TaskClasses.NONE, UsedFields.NONE, null, false, name -> true);
+    static final TaskAnalysis UNKNOWN = new TaskAnalysis(
+            TaskClasses.NONE,
+            UsedFields.NONE,
+            null,
+            false,
+            name -> true,
+            Set.of(),
+            new TaskCodeClasses(Set.of(), Set.of()));
 
     private static final int CLASS_VERSION_OFFSET = 44;
 
@@ -33,10 +43,11 @@ final class TaskAnalysis {
     private final @Nullable StaticFieldCollector fields;
     private final boolean usesSharedObjects;
     private final Predicate<String> isExternal;
+    private final TaskEnvironment environment;
+    private final TaskCodeClasses named;
     private final int java;
-    private boolean isCheckedForMutations; // Guarded by this, as are the fields below.
-    private @Nullable Map<String, byte[]> resources;
-    private Set<String> stored = Set.of();
+    private final Map<Class<?>, Object[]> labels = new ConcurrentHashMap<>();
+    private @Nullable Map<String, byte[]> resources; // Guarded by this, as is the next field.
     private @Nullable CodeJar jar;
 
     /**
@@ -55,7 +66,11 @@ final class TaskAnalysis {
             UsedFields usedFields,
             @Nullable StaticFieldCollector fields,
             boolean usesSharedObjects,
-            Predicate<String> isExternal) {
+            Predicate<String> isExternal,
+            Set<String> strings,
+            TaskCodeClasses named) {
+        this.named = named;
+        this.environment = new TaskEnvironment(strings);
         this.usesSharedObjects = usesSharedObjects;
         this.isExternal = isExternal;
         this.classes = classes;
@@ -87,11 +102,17 @@ final class TaskAnalysis {
                         reachability.constants()),
                 fields,
                 shared.isShared(reachability.classes(), classes),
-                name -> !reachability.isProgram(name));
+                name -> !reachability.isProgram(name),
+                Set.copyOf(reachability.strings()),
+                ReferencedClassCollector.of(reachability.classes(), rules));
     }
 
     TaskClasses classes() {
         return classes;
+    }
+
+    TaskEnvironment environment() {
+        return environment;
     }
 
     UsedFields usedFields() {
@@ -123,38 +144,44 @@ final class TaskAnalysis {
     }
 
     /**
-     * Returns true for the first call only. The first task of each kind is checked for modifications of its captured
-     * values.
+     * Returns the labels of the values that a task may modify, in the layout of {@link TaskEnvelope#body}. The array is
+     * empty if there are no such values, and null until {@link #createLabels} has been called for the class.
      */
-    synchronized boolean claimMutationCheck() {
-        boolean claimMutationCheck = !isCheckedForMutations;
-        isCheckedForMutations = true;
-        return claimMutationCheck;
+    Object @Nullable [] labels(Class<?> task) {
+        return labels.get(task);
     }
 
-    /**
-     * Returns the labels of the values that a task may modify, in the layout of {@link TaskEnvelope#body}.
-     *
-     * @param lambda the task's method, or null if the task is not a lambda
-     */
-    @Nullable
-    Object[] labels(Class<?> task, @Nullable Member lambda) {
-        List<String> captured = new ArrayList<>();
-        ClassLoader loader = task.getClassLoader();
-        ClassFile home = lambda == null || loader == null ? null : ClassFile.find(lambda.owner(), loader);
-        if (task.isHidden() && home != null && lambda != null) {
-            captured.addAll(CapturedValueLabels.ofCaptured(home, lambda));
-        } else {
-            for (Field field : task.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers())) {
-                    captured.add("the field `" + field.getName() + "` of " + task.getName());
-                }
-            }
+    /** @param lambda the task's method, or null if the task is not a lambda */
+    void createLabels(Class<?> task, @Nullable Member lambda) {
+        labels.computeIfAbsent(task, unused -> {
+            ClassLoader loader = task.getClassLoader();
+            Supplier<@Nullable ClassFile> home =
+                    () -> lambda == null || loader == null ? null : ClassFile.find(lambda.owner(), loader);
+            List<String> captured = capturedLabels(task, lambda, home);
+            List<String> statics = fields == null ? List.of() : fields.labels(home);
+            return captured.isEmpty() && statics.isEmpty()
+                    ? new Object[0]
+                    : new Object[] {captured.toArray(), statics.toArray()};
+        });
+    }
+
+    private static List<String> capturedLabels(
+            Class<?> task, @Nullable Member lambda, Supplier<@Nullable ClassFile> home) {
+        List<Field> captured = Stream.of(task.getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .toList();
+        if (captured.stream()
+                .allMatch(
+                        field -> Modifier.isFinal(field.getModifiers()) && ImmutableValues.holdsOnlyConstants(field))) {
+            return List.of();
         }
-        return new @Nullable Object[] {
-            captured.toArray(),
-            fields == null ? new Object[0] : fields.labels(home).toArray()
-        };
+        ClassFile file = task.isHidden() ? home.get() : null;
+        if (file != null && lambda != null) {
+            return CapturedValueLabels.ofCaptured(file, lambda);
+        }
+        return captured.stream()
+                .map(field -> "the field `" + field.getName() + "` of " + task.getName())
+                .toList();
     }
 
     /** Returns the current values of the static fields that the tasks use. */
@@ -166,15 +193,15 @@ final class TaskAnalysis {
      * Returns the jar that is shipped with these tasks.
      *
      * @param jobFiles the job's resources and class path list
-     * @param largeValues the large values of static fields
      */
-    synchronized CodeJar jar(Map<String, byte[]> jobFiles, Map<String, byte[]> largeValues) {
+    synchronized CodeJar jar(Map<String, byte[]> jobFiles) {
         CodeJar made = jar;
-        if (made == null || resources != jobFiles || !stored.equals(largeValues.keySet())) {
+        if (made == null || resources != jobFiles) {
             var files = new TreeMap<>(jobFiles);
-            files.putAll(largeValues);
+
+            files.put(TaskCodeClasses.FILE, named.encode());
             if (usesSharedObjects) {
-                files.put(ProgramPath.SHARES, new byte[0]);
+                files.put(ClassPathListCodec.SHARES, new byte[0]);
             }
             addUnlisted(files);
             for (Class<?> home : classes.capturingClasses()) {
@@ -192,7 +219,7 @@ final class TaskAnalysis {
             }
             made = CodeJar.of(ReproducibleJarWriter.write(files));
             resources = jobFiles;
-            stored = Set.copyOf(largeValues.keySet());
+
             jar = made;
         }
         return made;

@@ -9,17 +9,14 @@ import org.gridspace.code.ClassReferences.Member;
  *
  * @param needed the classes of objects and class literals, with their serializable superclasses
  * @param capturingClasses the classes that are present only because they declare the task's lambdas
- * @param copied the classes of objects that are copied field by field; these are also in {@code needed}
  * @param lambdas the methods that implement the lambdas
  */
-public record TaskClasses(
-        Set<Class<?>> needed, Set<Class<?>> capturingClasses, Set<Class<?>> copied, Set<Member> lambdas) {
-    public static final TaskClasses NONE = new TaskClasses(Set.of(), Set.of(), Set.of(), Set.of());
+public record TaskClasses(Set<Class<?>> needed, Set<Class<?>> capturingClasses, Set<Member> lambdas) {
+    public static final TaskClasses NONE = new TaskClasses(Set.of(), Set.of(), Set.of());
 
     public TaskClasses {
         needed = Set.copyOf(needed);
         capturingClasses = Set.copyOf(capturingClasses);
-        copied = Set.copyOf(copied);
         lambdas = Set.copyOf(lambdas);
     }
 
@@ -31,7 +28,7 @@ public record TaskClasses(
         Set<Class<?>> allNeeded = union(needed, others.needed);
         Set<Class<?>> onlyCapturing = union(capturingClasses, others.capturingClasses);
         onlyCapturing.removeAll(allNeeded);
-        return new TaskClasses(allNeeded, onlyCapturing, union(copied, others.copied), union(lambdas, others.lambdas));
+        return new TaskClasses(allNeeded, onlyCapturing, union(lambdas, others.lambdas));
     }
 
     private static <T> Set<T> union(Set<T> one, Set<T> other) {

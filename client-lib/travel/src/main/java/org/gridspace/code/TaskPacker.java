@@ -1,56 +1,71 @@
 package org.gridspace.code;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.ObjectStreamException;
+import java.io.OutputStream;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.gridspace.graph.CannotTravel;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.gridspace.failure.RequestDenied;
+import org.gridspace.graph.FlatObjectSerializer;
 import org.gridspace.graph.ObjectGraph;
-import org.gridspace.travel.ProgramEnvironment;
+import org.gridspace.graph.WriteHooks;
 import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.batch.MapBatch;
+import org.gridspace.travel.value.LazyValue;
+import org.gridspace.travel.value.ProcessValue;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Serializes tasks for workers that have the program's class path. A packed task contains the task's objects, the
- * values of the program's static fields that it uses, and the program's process-wide settings. Tasks with the same
- * classes also share a jar with rewritten versions of the classes whose static fields are shipped rather than
- * initialized. Thread-safe.
+ * Serializes tasks so that they can be sent to workers. The program's class path reaches the workers separately. A
+ * packed task contains the task's objects, the values of the program's static fields that it uses, and the program's
+ * process-wide settings. Tasks with the same classes also share a jar. The jar has rewritten versions of the classes
+ * whose static fields receive the program's values instead of being initialized on the worker. Thread-safe.
  */
 public final class TaskPacker {
     private static final int MAX_CACHE_ENTRIES = 256;
     private static final int MAX_PASSES = 20;
-
-    /** Whether a program's class path declares a security provider. */
-    private static final ClassValue<Boolean> PROVIDERS = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> program) {
-            ClassLoader loader = program.getClassLoader();
-            return loader != null && loader.getResource("META-INF/services/java.security.Provider") != null;
-        }
-    };
+    private static final String FACTORY = "the factory of a per-process value";
 
     private final TaskClassWeaver shared = new TaskClassWeaver();
     private final Map<TaskClasses, TaskAnalysis> kinds = newLruMap(); // Synchronized map.
-    private final Map<Class<?>, TaskAnalysis> last = newLruMap(); // Synchronized map.
+    private final Map<Class<?>, LastTask> last = newLruMap(); // Synchronized map.
     private final boolean areWorkersLocal;
-    private final Set<String> reportedProperties = ConcurrentHashMap.newKeySet();
-    private volatile CachedEnvironment environment = new CachedEnvironment(0, new byte[0]);
 
     /**
-     * @param areWorkersLocal whether this program started all workers, in which case they may receive values that look
-     *     like secrets
+     * The analysis of a program's most recent task, which the packer reuses for a similar task.
+     *
+     * @param flat writes the next such task without an analysis; null unless it holds only numbers and strings
+     * @param constantClasses the classes in the task's constant static fields
+     */
+    private record LastTask(
+            TaskAnalysis kind,
+            @Nullable FlatObjectSerializer flat,
+            TaskClasses constantClasses,
+            Set<String> libraryClasses) {}
+
+    /**
+     * @param areWorkersLocal whether this program started all workers, in which case they receive all of its
+     *     system properties with each task
      */
     public TaskPacker(boolean areWorkersLocal) {
         this.areWorkersLocal = areWorkersLocal;
     }
 
-    /** The program's serialized process-wide settings, with the stamp that they had when they were last read. */
-    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    private record CachedEnvironment(long stamp, byte[] written) {}
+    /** Loads the code that serializes a task and analyzes its classes, by running it on values of its own. */
+    public static void warmUp() throws IOException {
+        ObjectGraph.write(new Object[] {0, ""}, WriteHooks.PLAIN);
+        ClassFile own = ClassFile.of(TaskPacker.class);
+        if (own != null) {
+            new ClassReader(own.bytes()).accept(new ClassNode(), 0);
+        }
+    }
 
     private static <K, V> Map<K, V> newLruMap() {
         return Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
@@ -64,39 +79,164 @@ public final class TaskPacker {
     }
 
     /**
+     * Serializes a task of a job that has only the given resources.
+     *
+     * @param resources the resources by name; pass the same map instance as long as the content is the same
+     */
+    public PackedTask pack(Object task, Class<?> program, Map<String, byte[]> resources, BlobStore blobs) {
+        return pack(task, program, properties -> resources, blobs);
+    }
+
+    /**
      * Serializes a task.
      *
      * @param task the task to run
      * @param program any class of the program; it determines which other classes belong to the program
-     * @param resources the tasks' resources by name, including the class path list; pass the same map instance as long
-     *     as the content is the same
+     * @param job supplies the job's resources and the class path list
      * @param blobs stores values that are too large to send with every task
      * @throws IllegalArgumentException if a value that the task holds or uses cannot be serialized; the message names
      *     the value
+     * @throws IllegalStateException if this Java runtime cannot copy objects
      */
-    public PackedTask pack(Object task, Class<?> program, Map<String, byte[]> resources, BlobStore blobs) {
-        ClassShippingRules rules = ClassShippingRules.forTaskClass(program);
-        TaskAnalysis known = last.getOrDefault(program, TaskAnalysis.UNKNOWN);
-        for (int pass = 0; pass < MAX_PASSES; pass++) {
-            StaticFieldCollector.FieldValues values = known.collectFieldValues();
-            var graph = new TaskWriteHooks(known.usedFields(), rules, blobs);
-            byte[] body = write(new Object[] {values.others(), task}, task, graph);
-            TaskClasses all = graph.classes().and(values.classes());
-            TaskAnalysis fitting = all.equals(known.classes()) ? known : kindOf(all, rules);
-            if (fitting == known) {
-                last.put(program, known);
-                if (known.claimMutationCheck()) {
-                    Object[] labels = known.labels(task.getClass(), graph.firstLambda());
-                    body = write(new Object[] {values.others(), task, labels}, task, graph);
-                }
-                CodeJar jar = known.jar(resources, values.stored());
-                byte[] bytes = parts(program, values.constant(), body, blobs);
-                return new PackedTask(bytes, jar, known.java(), known.usesSharedObjects(), graph.libraryClasses());
-            }
-            known = fitting; // This kind uses other static fields, whose values may add more classes.
+    public PackedTask pack(Object task, Class<?> program, JobFiles job, BlobStore blobs) {
+        LastTask previous = last.get(program);
+        PackedTask packed = previous == null ? null : packFlat(task, program, job, previous);
+        return packed == null ? packGraph(task, program, job, blobs, previous) : packed;
+    }
+
+    /** Serializes a task whose classes are known to be those of the previous task, or returns null. */
+    private @Nullable PackedTask packFlat(Object task, Class<?> program, JobFiles job, LastTask previous) {
+        byte[] body = previous.flat() == null ? null : previous.flat().write(task);
+        if (body == null) {
+            return null;
         }
-        throw new IllegalArgumentException(NotSerializableExplainer.nameOf(task)
+        TaskAnalysis kind = previous.kind();
+        StaticFieldCollector.FieldValues values = kind.collectFieldValues();
+        if (values.others().length > 0 || !values.classes().equals(previous.constantClasses())) {
+            return null;
+        }
+        TaskEnvironment.Snapshot settings =
+                kind.environment().current(program, job.listedProperties(), areWorkersLocal);
+        byte[] bytes = new TaskEnvelope(settings.encoded(), values.constant(), body, false).toByteArray();
+        CodeJar jar = kind.jar(job.files(settings.properties()));
+        return new PackedTask(bytes, jar, kind.java(), kind.usesSharedObjects(), previous.libraryClasses(), false);
+    }
+
+    private PackedTask packGraph(
+            Object task, Class<?> program, JobFiles job, BlobStore blobs, @Nullable LastTask previous) {
+        ObjectGraph.requireSupported();
+        ClassShippingRules rules = ClassShippingRules.forTaskClass(program);
+        Object function = MapBatch.functionOf(task);
+        LargeValueRegistry large = blobs.largeValues();
+        LargeValueSelection selection = large == null ? null : new LargeValueSelection(large, rules);
+        TaskAnalysis next = previous == null ? TaskAnalysis.UNKNOWN : previous.kind();
+        for (int pass = 0; pass < MAX_PASSES; pass++) {
+            TaskAnalysis kind = next;
+            StaticFieldCollector.FieldValues values = kind.collectFieldValues();
+            Object[] labels = kind.labels(function.getClass());
+            boolean isWatched = labels != null && labels.length > 0;
+            Object[] root =
+                    isWatched ? new Object[] {values.others(), task, labels} : new Object[] {values.others(), task};
+            var body = new TaskBody(task, root, () -> hooks(kind, function, rules, blobs), selection, blobs);
+            TaskWriteHooks graph = body.hooks();
+            TaskClasses all = graph.classes().and(values.classes());
+            next = all.equals(kind.classes()) ? kind : kindOf(all, rules);
+            if (next == kind && labels != null) {
+                if (previous == null || previous.kind() != kind) {
+                    boolean mayBeFlat = !isWatched
+                            && values.others().length == 0
+                            && (graph.functionMethod() != null || all.needed().contains(task.getClass()));
+                    last.put(
+                            program,
+                            new LastTask(
+                                    kind,
+                                    mayBeFlat ? FlatObjectSerializer.of(task) : null,
+                                    values.classes(),
+                                    graph.libraryClasses()));
+                }
+                TaskEnvironment.Snapshot settings =
+                        kind.environment().current(program, job.listedProperties(), areWorkersLocal);
+                CodeJar jar = kind.jar(job.files(settings.properties()));
+                byte[] bytes =
+                        body.toEnvelope(settings.encoded(), values.constant()).toByteArray();
+                return new PackedTask(
+                        bytes, jar, kind.java(), kind.usesSharedObjects(), graph.libraryClasses(), graph.holdsRandom());
+            }
+            // Another kind uses other static fields, whose values may add more classes.
+            next.createLabels(function.getClass(), graph.functionMethod());
+        }
+        throw new IllegalArgumentException(TaskDescriber.of(task)
                 + " cannot be sent to a worker: the values that it uses" + " keep changing during serialization");
+    }
+
+    private static TaskWriteHooks hooks(TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {
+        var hooks = new TaskWriteHooks(kind.usedFields(), rules, blobs);
+        hooks.setFunction(function);
+        return hooks;
+    }
+
+    /**
+     * Stores a value for the tasks of a job, and returns the supplier through which they get it.
+     *
+     * @param program any class of the program
+     * @throws IllegalArgumentException if the value cannot be serialized
+     */
+    public <T extends @Nullable Object> Supplier<T> broadcast(T value, Class<?> program, BlobStore blobs) {
+        ObjectGraph.requireSupported();
+        var graph = new TaskWriteHooks(TaskAnalysis.UsedFields.NONE, ClassShippingRules.forTaskClass(program), blobs);
+        graph.sendAllFields();
+        String input = store(value, "the broadcast value", graph, blobs);
+        return new PublishedValue<T>(
+                () -> value, new ProcessValue(UUID.randomUUID(), input, false), blobs.job(), graph);
+    }
+
+    /**
+     * Stores a factory for the tasks of a job, and returns the supplier through which they get its result.
+     *
+     * @throws IllegalArgumentException if the factory cannot be serialized
+     */
+    public <T extends @Nullable Object> Supplier<T> perProcess(Callable<? extends T> factory, BlobStore blobs) {
+        ObjectGraph.requireSupported();
+        ClassShippingRules rules = ClassShippingRules.forTaskClass(factory.getClass());
+        TaskAnalysis known = TaskAnalysis.UNKNOWN;
+        for (int pass = 0; pass < MAX_PASSES; pass++) {
+            TaskWriteHooks trial = hooks(known, factory, rules, BlobStore.NONE);
+            store(factory, FACTORY, trial, TaskPacker::discard);
+            if (trial.classes().equals(known.classes())) {
+                break;
+            }
+            known = kindOf(trial.classes(), rules);
+        }
+        TaskWriteHooks graph = hooks(known, factory, rules, blobs);
+        var handle = new ProcessValue(UUID.randomUUID(), store(factory, FACTORY, graph, blobs), true);
+        return new PublishedValue<T>(new LazyValue<T>(factory), handle, blobs.job(), graph);
+    }
+
+    private static String discard(BlobStore.Content content) {
+        try {
+            content.writeTo(OutputStream.nullOutputStream());
+            return "";
+        } catch (IOException e) {
+            throw new IllegalArgumentException(FACTORY + " cannot be sent to a worker: " + e, e);
+        }
+    }
+
+    private static String store(@Nullable Object value, String what, TaskWriteHooks graph, BlobStore blobs) {
+        graph.refuseSharedObjects(what);
+        String input = blobs.store(out -> {
+            try {
+                ObjectGraph.write(value, out, graph);
+            } catch (ObjectStreamException e) {
+                throw new IllegalArgumentException(what + " cannot be sent to a worker: " + e.getMessage(), e);
+            }
+        });
+        if (input == null) {
+            throw new RequestDenied(
+                    what
+                            + " cannot be stored, because the hosts of the space run a release without large values. Upgrade the grid's services first",
+                    null);
+        }
+        return input;
     }
 
     private TaskAnalysis kindOf(TaskClasses classes, ClassShippingRules rules) {
@@ -106,50 +246,5 @@ public final class TaskPacker {
             kinds.put(classes, known);
         }
         return known;
-    }
-
-    private static byte[] write(@Nullable Object[] root, Object task, TaskWriteHooks graph) {
-        try {
-            return ObjectGraph.write(root, graph);
-        } catch (CannotTravel e) {
-            throw new IllegalArgumentException(
-                    NotSerializableExplainer.nameOf(task) + " cannot be sent to a worker: " + e.getMessage(), e);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    NotSerializableExplainer.nameOf(task) + " cannot be sent to a worker: " + e, e);
-        }
-    }
-
-    private byte[] environment(Class<?> program) {
-        boolean hasProviders = PROVIDERS.get(program);
-        long stamp = ProgramEnvironment.stamp(hasProviders);
-        CachedEnvironment cached = environment;
-        if (cached.stamp() != stamp || cached.written().length == 0) {
-            cached = new CachedEnvironment(stamp, ProgramEnvironment.capture(hasProviders, areWorkersLocal));
-            environment = cached;
-            if (!areWorkersLocal) {
-                reportWithheldProperties();
-            }
-        }
-        return cached.written();
-    }
-
-    private void reportWithheldProperties() {
-        List<String> names = ProgramEnvironment.secretProperties().stream()
-                .filter(reportedProperties::add)
-                .toList();
-        if (!names.isEmpty()) {
-            System.getLogger(TaskPacker.class.getName())
-                    .log(
-                            System.Logger.Level.INFO,
-                            "These system properties look like credentials and are not sent to workers: {0}. If a task needs one, read it into a variable that the task uses",
-                            String.join(", ", names));
-        }
-    }
-
-    private byte[] parts(Class<?> program, byte[] constant, byte[] body, BlobStore blobs) {
-        String name = body.length < BlobStore.MIN_BLOB_BYTES ? null : blobs.store(out -> out.write(body));
-        byte[] here = name == null ? body : name.getBytes(StandardCharsets.UTF_8);
-        return new TaskEnvelope(environment(program), constant, here, name != null).toByteArray();
     }
 }

@@ -1,19 +1,22 @@
 package org.gridspace.code;
 
-import java.io.IOException;
-import java.io.ObjectOutputStream;
 import java.lang.invoke.SerializedLambda;
-import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.gridspace.code.ClassReferences.Member;
+import org.gridspace.graph.ObjectNumbers;
+import org.gridspace.graph.TaskRandomSeeder;
 import org.gridspace.graph.WriteHooks;
-import org.gridspace.parcel.Fetched;
 import org.gridspace.task.SharedObject;
+import org.gridspace.task.heap.HeapObject;
+import org.gridspace.travel.value.ProcessValue;
+import org.gridspace.travel.value.StoredPart;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,15 +45,24 @@ final class TaskWriteHooks implements WriteHooks {
     private final Set<Class<?>> instantiated = new HashSet<>();
     private final Set<Class<?>> enclosingClasses = new HashSet<>();
     private final Set<Member> lambdas = new HashSet<>();
-    private @Nullable Member first;
+    private @Nullable Class<?> outerClass;
+    private @Nullable Object function;
+    private boolean isFunctionNext;
+    private @Nullable Member functionMethod;
+    private @Nullable LargeValueSelection selection;
+    private List<LargeValue.StoredForm> forms = List.of();
+    private boolean includesRandom;
     private boolean usesSharedObjects;
     private boolean isProcessBound;
+    private boolean sendsAllFields;
+    private @Nullable String withoutSharedObjects;
+    private TaskClasses included = TaskClasses.NONE;
 
     /**
      * Creates the hooks for one task.
      *
      * @param usedFields the fields to write for objects that enclose the task's code
-     * @param blobs stores large primitive arrays
+     * @param blobs identifies the job
      */
     TaskWriteHooks(TaskAnalysis.UsedFields usedFields, ClassShippingRules rules, BlobStore blobs) {
         this.usedFields = usedFields;
@@ -58,12 +70,78 @@ final class TaskWriteHooks implements WriteHooks {
         this.blobs = blobs;
     }
 
+    /**
+     * Names the object that the program wrote as the task. If it is anonymous, it can be sent although its enclosing
+     * object has fields that are unused and cannot be sent.
+     */
+    void setFunction(Object task) {
+        function = task;
+        Class<?> type = task.getClass();
+        outerClass = type.isAnonymousClass() && rules.isProgram(type) ? type.getEnclosingClass() : null;
+    }
+
+    /** Makes this a trial, which leaves out the job's known large values and reports other large objects. */
+    void reportTo(LargeValueSelection large) {
+        selection = large;
+    }
+
+    /** Writes references in place of the objects in stored values, and counts their classes as those of this graph. */
+    TaskWriteHooks referringTo(List<LargeValue.StoredForm> stored) {
+        forms = stored;
+        for (LargeValue.StoredForm form : stored) {
+            included = included.and(form.written().classes());
+            libraryClasses.addAll(form.written().libraryClasses());
+            includesRandom |= form.written().holdsRandom();
+        }
+        return this;
+    }
+
+    /** Returns hooks that write a large value of this task as the task itself would contain it. */
+    TaskWriteHooks forStoredValue() {
+        var hooks = new TaskWriteHooks(usedFields, rules, blobs);
+        hooks.outerClass = outerClass;
+        hooks.enclosingClasses.addAll(enclosingClasses);
+        return hooks;
+    }
+
+    /** Returns whether a value that was stored for another task has the fields and constants that this task would get. */
+    @SuppressWarnings("ReferenceEquality") // Each kind of task has one instance.
+    boolean canUse(TaskWriteHooks written, ObjectNumbers objects) {
+        if (written.usedFields == usedFields) {
+            return true;
+        }
+        return written.instantiated.stream().noneMatch(type -> isEnclosing(type) || written.isEnclosing(type))
+                && usedFields.constants().keySet().stream()
+                        .noneMatch(constant -> objects.of(constant) >= 0
+                                && !written.usedFields.constants().containsKey(constant));
+    }
+
+    /** Returns whether the fields that are written for instances of a class depend on the task's code. */
+    boolean isEnclosing(Class<?> type) {
+        return type == outerClass || enclosingClasses.contains(type);
+    }
+
+    /** Writes all fields of objects that enclose a lambda, because the code that will use them is not known. */
+    void sendAllFields() {
+        sendsAllFields = true;
+    }
+
+    /**
+     * Refuses shared objects, which are published only along with a task.
+     *
+     * @param what describes the graph in the error message
+     */
+    void refuseSharedObjects(String what) {
+        withoutSharedObjects = what;
+    }
+
     /** Returns the program's classes that were found in the graph. */
     TaskClasses classes() {
         Set<Class<?>> objects = new LinkedHashSet<>(needed);
         objects.removeIf(this::isCapturingOnly);
-        needed.removeAll(objects);
-        return new TaskClasses(objects, needed, Set.of(), lambdas);
+        Set<Class<?>> others = new HashSet<>(needed);
+        others.removeAll(objects);
+        return new TaskClasses(objects, others, lambdas).and(included);
     }
 
     /** Returns the names of the library classes that had instances in the graph. */
@@ -73,13 +151,31 @@ final class TaskWriteHooks implements WriteHooks {
 
     /** Returns whether the class is in the graph only because it declares a lambda. */
     private boolean isCapturingOnly(Class<?> type) {
-        return capturing.contains(type.getName()) && instantiated.stream().noneMatch(type::isAssignableFrom);
+        if (!capturing.contains(type.getName())) {
+            return false;
+        }
+        for (Class<?> each : instantiated) {
+            if (type.isAssignableFrom(each)) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    /** Returns the method of the first lambda that was written, which is the task's method if the task is a lambda. */
+    /** Returns the method of the task's function, or null unless that was written as a lambda. */
     @Nullable
-    Member firstLambda() {
-        return first;
+    Member functionMethod() {
+        return functionMethod;
+    }
+
+    /** Returns whether the graph contained a random number generator that is reseeded by task number. */
+    boolean holdsRandom() {
+        for (Class<?> type : instantiated) {
+            if (TaskRandomSeeder.mayReseed(type)) {
+                return true;
+            }
+        }
+        return includesRandom;
     }
 
     /** Returns whether the graph contained a shared object. */
@@ -88,41 +184,58 @@ final class TaskWriteHooks implements WriteHooks {
     }
 
     @Override
-    public @Nullable Object replace(Object object) throws IOException {
+    @SuppressWarnings("ReferenceEquality")
+    public @Nullable Object replace(Object object) {
+        if (selection != null && selection.covers(object)) {
+            return null;
+        }
+        for (int i = 0; i < forms.size(); i++) {
+            StoredPart part = forms.get(i).partFor(object);
+            if (part != null) {
+                return part;
+            }
+        }
+        isFunctionNext = object == function;
         if (instantiated.add(object.getClass()) && !isProcessBound) {
             isProcessBound = CACHES_HASH_CODE.get(object.getClass()) && !rules.isProgram(object.getClass());
+        }
+        if (object instanceof PublishedValue<?> published) {
+            include(published);
+        } else if (withoutSharedObjects != null && object instanceof HeapObject) {
+            throw new IllegalArgumentException(withoutSharedObjects + " holds a shared object of class "
+                    + object.getClass().getName() + "; let the tasks capture that object directly");
         }
         SharedValues shared = blobs.shared();
         if (shared != null) {
             shared.warnIfCopied(object);
         }
-        Class<?> element = object.getClass().getComponentType();
-        if (element == null
-                || !element.isPrimitive()
-                || Array.getLength(object) < BlobStore.MIN_BLOB_BYTES / size(element)) {
-            return object;
-        }
-        String name = blobs.store(out -> {
-            var stream = new ObjectOutputStream(out);
-            stream.writeObject(object);
-            stream.flush();
-        });
-        return name == null ? object : new Fetched(name);
+        return object;
     }
 
-    private static int size(Class<?> element) {
-        if (element == long.class || element == double.class) {
-            return Long.BYTES;
-        } else if (element == int.class || element == float.class) {
-            return Integer.BYTES;
+    @Override
+    public void onLarge(Object object, int depth, long bytes, boolean isPlain) {
+        if (selection != null) {
+            selection.onLarge(object, depth, bytes, isPlain);
         }
-        return element == short.class || element == char.class ? Short.BYTES : 1;
+    }
+
+    private void include(PublishedValue<?> published) {
+        UUID job = blobs.job();
+        if (job != null && !job.equals(published.job())) {
+            throw new IllegalArgumentException(
+                    "a supplier from broadcast or perProcess can be used only by the tasks of the executor that created it; call the method on this executor too");
+        }
+        included = included.and(published.classes());
+        libraryClasses.addAll(published.libraryClasses());
     }
 
     @Override
     public void needs(Class<?> type) {
         usesSharedObjects |= SharedObject.class.isAssignableFrom(type);
-        if (type.isHidden() || type.getClassLoader() == null) {
+        if (type.isHidden()
+                || type.getClassLoader() == null
+                || type == StoredPart.class
+                || type == ProcessValue.class) {
             return;
         }
         if (rules.isProgram(type)) {
@@ -135,11 +248,12 @@ final class TaskWriteHooks implements WriteHooks {
     @Override
     public void needs(SerializedLambda lambda) {
         var method = new Member(lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature());
-        first = first == null ? method : first;
+        functionMethod = isFunctionNext ? method : functionMethod;
         lambdas.add(method);
         capturing.add(lambda.getCapturingClass().replace('/', '.'));
         Object first = lambda.getCapturedArgCount() == 0 ? null : lambda.getCapturedArg(0);
         if (first != null
+                && !sendsAllFields
                 && first.getClass().getName().replace('.', '/').equals(lambda.getCapturingClass())
                 && rules.isProgram(first.getClass())) {
             enclosingClasses.add(first.getClass());
@@ -153,8 +267,7 @@ final class TaskWriteHooks implements WriteHooks {
 
     @Override
     public boolean isNeeded(Object holder, Class<?> owner, String field) {
-        return !enclosingClasses.contains(holder.getClass())
-                || usedFields.needed().contains(name(owner, field));
+        return !isEnclosing(holder.getClass()) || usedFields.needed().contains(name(owner, field));
     }
 
     /**

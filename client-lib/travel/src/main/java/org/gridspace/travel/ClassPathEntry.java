@@ -1,14 +1,16 @@
 package org.gridspace.travel;
 
+import java.util.HexFormat;
+
 /**
  * A jar or directory on a program's class path, as described to workers. Immutable.
  *
  * @param stored the name of the blob on the space's hosts or, for workers that the program started, the URL of the file
- *     itself
+ *     itself; for a sealed entry, followed by {@code #} and the sealed key of the blob
  * @param name the file name to use on the worker; a directory name ends with a slash
  */
 public record ClassPathEntry(String stored, String name) {
-    /** The name of the jar that only workers of the program's own user can open. Other workers run without it. */
+    /** The name of an entry that only trusted workers can open. Other workers run without it. */
     public static final String SEALED = "sealed.jar";
 
     /**
@@ -32,9 +34,36 @@ public record ClassPathEntry(String stored, String name) {
                 && name.indexOf('\\') < 0;
     }
 
-    /** Returns whether only workers of the program's own user can open this entry. */
+    /** Creates the entry of an encrypted jar, given the jar's key sealed with the key of the job. */
+    public static ClassPathEntry sealed(String blob, byte[] sealedKey) {
+        return new ClassPathEntry(blob + '#' + HexFormat.of().formatHex(sealedKey), SEALED);
+    }
+
+    /** Returns the name of the blob on the space's hosts. */
+    public String blob() {
+        return stored.split("#", 2)[0];
+    }
+
+    /**
+     * Returns the sealed key of the blob, or an empty array if it has none.
+     *
+     * @throws IllegalArgumentException if the key is malformed
+     */
+    public byte[] sealedKey() {
+        return HexFormat.of().parseHex(stored, Math.min(blob().length() + 1, stored.length()), stored.length());
+    }
+
+    /** Returns whether only trusted workers can open this entry. */
     public boolean isSealed() {
         return name.equals(SEALED);
+    }
+
+    /**
+     * Returns whether this entry holds the files that were withheld from the entry before it, in the same format. A
+     * sealed entry without a key comes from the previous release, and is a jar of its own.
+     */
+    public boolean completes(ClassPathEntry previous) {
+        return isSealed() && sealedKey().length > 0 && !previous.isSealed();
     }
 
     /** Returns whether this entry is a directory, in the format of {@code FolderArchiver}. */

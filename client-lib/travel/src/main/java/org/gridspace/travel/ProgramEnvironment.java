@@ -7,6 +7,7 @@ import java.security.Security;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.TreeMap;
 
@@ -15,6 +16,12 @@ import java.util.TreeMap;
  * security providers and the program's own system properties. The format has one name and value per line. Stateless.
  */
 public final class ProgramEnvironment {
+    /** The resource with the system properties that only trusted workers receive, in the format of {@link #write}. */
+    public static final String PROPERTIES_FILE = "META-INF/gridspace/properties";
+
+    /** The name of the setting that holds the {@link WithheldNames} of the properties that a task is sent without. */
+    public static final String WITHHELD = "withheld";
+
     /** Prefixes of properties that describe this process or machine and would be wrong on a worker. */
     private static final List<String> PROCESS_SPECIFIC_PREFIXES = List.of(
             "java.",
@@ -22,6 +29,7 @@ public final class ProgramEnvironment {
             "jdk.",
             "os.",
             "user.",
+            "file.encoding",
             "file.separator",
             "path.separator",
             "line.separator",
@@ -37,38 +45,18 @@ public final class ProgramEnvironment {
     private ProgramEnvironment() {}
 
     /**
-     * Returns a hash that is cheap to compute and very likely changes when any of the settings changes.
-     *
-     * @param hasProviders see {@link #capture}
-     */
-    public static long stamp(boolean hasProviders) {
-        long stamp = 31L * System.identityHashCode(Locale.getDefault())
-                + 17L * System.identityHashCode(Locale.getDefault(Locale.Category.FORMAT))
-                + 13L * System.identityHashCode(Locale.getDefault(Locale.Category.DISPLAY))
-                + TimeZone.getDefault().getID().hashCode();
-        for (Map.Entry<Object, Object> each : System.getProperties().entrySet()) {
-            stamp += (long) System.identityHashCode(each.getKey()) * System.identityHashCode(each.getValue());
-        }
-        return hasProviders ? stamp * 31 + Security.getProviders().length : stamp;
-    }
-
-    /**
      * Returns the encoded settings of this process.
      *
      * @param hasProviders whether the program may have added security providers; listing them is slow
-     * @param areWorkersLocal whether the program started all workers, in which case they may receive properties that look like
-     *     secrets
+     * @param properties the system properties to include
+     * @param withheld the names of the program's other system properties
      */
-    public static byte[] capture(boolean hasProviders, boolean areWorkersLocal) {
+    public static byte[] capture(boolean hasProviders, Map<String, String> properties, Set<String> withheld) {
         Map<String, String> all = new TreeMap<>();
-        System.getProperties().forEach((name, value) -> {
-            if (name instanceof String key
-                    && value instanceof String text
-                    && isProgramProperty(key)
-                    && (areWorkersLocal || !SecretDetector.isProperty(key, text))) {
-                all.put("-" + key, text);
-            }
-        });
+        properties.forEach((name, value) -> all.put("-" + name, value));
+        if (!withheld.isEmpty()) {
+            all.put(WITHHELD, WithheldNames.of(withheld).toString());
+        }
         all.put("zone", TimeZone.getDefault().getID());
         all.put("charset", Charset.defaultCharset().name());
         all.put("locale", Locale.getDefault().toLanguageTag());
@@ -87,20 +75,29 @@ public final class ProgramEnvironment {
         return write(all);
     }
 
-    /** Returns the names of the program's system properties that are sent only to workers that the program started. */
-    public static List<String> secretProperties() {
-        return System.getProperties().stringPropertyNames().stream()
-                .filter(name ->
-                        isProgramProperty(name) && SecretDetector.isProperty(name, System.getProperty(name, "")))
-                .sorted()
-                .toList();
+    /**
+     * Returns the program's own system properties.
+     *
+     * @param listed the names of properties to include even if they normally describe the process
+     */
+    public static Map<String, String> properties(Set<String> listed) {
+        Map<String, String> all = new TreeMap<>();
+        System.getProperties().forEach((name, value) -> {
+            if (name instanceof String key
+                    && value instanceof String text
+                    && (isProgramProperty(key) || listed.contains(key))) {
+                all.put(key, text);
+            }
+        });
+        return all;
     }
 
     private static boolean isProgramProperty(String name) {
         return PROCESS_SPECIFIC_PREFIXES.stream().noneMatch(name::startsWith);
     }
 
-    private static byte[] write(Map<String, String> all) {
+    /** Encodes names and values. */
+    public static byte[] write(Map<String, String> all) {
         var text = new StringBuilder();
         all.forEach((name, value) ->
                 text.append(escaped(name)).append('\t').append(escaped(value)).append('\n'));

@@ -3,7 +3,7 @@ package org.gridspace.travel;
 import java.util.Arrays;
 
 /**
- * The header of a result whose task was shipped with the program's class path. It consists of a magic number and space
+ * The header that precedes the object graph of a result or exception. It consists of a magic number and space
  * for an authentication code, which proves that a worker of the program's own user wrote the result. Stateless.
  */
 public final class ResultHeader {
@@ -21,7 +21,7 @@ public final class ResultHeader {
         return Arrays.copyOf(MAGIC, BYTES);
     }
 
-    /** Returns whether a result starts with this header. Other results use Java serialization. */
+    /** Returns whether a result starts with this header. */
     public static boolean isPresentIn(byte[] result) {
         return result.length >= BYTES && Arrays.equals(result, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
     }

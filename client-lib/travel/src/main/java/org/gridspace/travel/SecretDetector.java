@@ -1,18 +1,21 @@
 package org.gridspace.travel;
 
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes files and system properties that look like secrets, so that they are not sent to untrusted workers.
+ * Recognizes files and system properties that look like secrets, which untrusted workers do not get even where an
+ * allow-list would admit them.
  * Stateless.
  */
 public final class SecretDetector {
     private static final Pattern FILE = Pattern.compile(
-            "(.*\\.(jks|p12|pfx|keystore|bks|pem|key|ppk|kdbx)"
-                    + "|\\.env(\\..*)?|.*\\.env|application.*\\.(ya?ml|properties)|bootstrap.*\\.(ya?ml|properties)"
-                    + "|id_(rsa|dsa|ecdsa|ed25519)|(secrets?|credentials?)(\\..*)?|\\.netrc|\\.pgpass|\\.git-credentials|\\.npmrc)");
+            "(.*\\.(jks|jceks|bks|bcfks|keystore|truststore|p12|pfx|pkcs12|p8|pk8|pkcs8|pem|der|key|priv|ppk|keytab"
+                    + "|gpg|pgp|kdbx?|ovpn|tfstate|tfvars|env|secrets?|creds?|credentials?|token|passwd|password)"
+                    + "|(application|bootstrap).*\\.(ya?ml|properties)|id_(rsa|dsa|ecdsa|ed25519).*"
+                    + "|(\\.env|\\.?secrets?|\\.?credentials?)(\\..*)?|env|token|passwd|password|keystore|kubeconfig"
+                    + "|\\.(envrc|netrc|pgpass|git-credentials|npmrc|pypirc|htpasswd|s3cfg|dockercfg|my\\.cnf|vault-token))"
+                    + "(\\.(bak|old|orig|enc|b64|base64|gz)|~)?");
 
     /** Matches a directory in a path whose name starts with a dot, other than {@code .} and {@code ..}. */
     private static final Pattern HIDDEN_FOLDER = Pattern.compile("(^|/)\\.(?!\\.?/)[^/]+/");
@@ -48,9 +51,6 @@ public final class SecretDetector {
     private static final Pattern RANDOM_TEXT = Pattern.compile("[A-Za-z0-9+/=_-]{16}");
     private static final Pattern WORDS = Pattern.compile("[a-z]{1,15}+([_.,-][a-z]{1,15}+){1,20}+");
 
-    /** Hidden files that tools leave in every folder. */
-    private static final Set<String> HARMLESS_HIDDEN_FILES = Set.of(".DS_Store", ".gitignore", ".gitkeep", ".keep");
-
     private static final Pattern SECRET_VALUE = Pattern.compile(
             "://[^/@\\s:]*+:[^/@\\s]++@" // user and password in a URL
                     + "|://[^/@\\s:]*+:(?!\\d++[/?#])[^@\\s]{1,256}+@" // the same, with a slash in the password
@@ -66,14 +66,12 @@ public final class SecretDetector {
     /** Returns whether a file looks like a secret, by its path in a jar or folder. */
     public static boolean isFile(String path) {
         String name = path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
-        return !name.endsWith(".class")
-                && (FILE.matcher(name).matches() || HIDDEN_FOLDER.matcher(path).find());
+        return !name.endsWith(".class") && (FILE.matcher(name).matches() || isInHiddenFolder(path));
     }
 
-    /** Returns whether a file in a folder is hidden, as {@code .bash_history} is. In a jar, such files are a library's resources. */
-    public static boolean isHiddenFile(String path) {
-        String name = path.substring(path.lastIndexOf('/') + 1);
-        return name.startsWith(".") && !HARMLESS_HIDDEN_FILES.contains(name);
+    /** Returns whether a path in a jar or folder leads through a folder whose name starts with a dot. */
+    public static boolean isInHiddenFolder(String path) {
+        return HIDDEN_FOLDER.matcher(path).find();
     }
 
     /** Returns whether a system property looks like a credential, by its name or its value. */

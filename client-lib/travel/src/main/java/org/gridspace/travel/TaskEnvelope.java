@@ -3,7 +3,7 @@ package org.gridspace.travel;
 import java.nio.ByteBuffer;
 
 /**
- * The wire format of a task for workers that have the program's class path. Objects are serialized with
+ * The wire format of a task. Objects are serialized with
  * {@link org.gridspace.graph.ObjectGraph}.
  *
  * @param environment the program's process-wide settings, as encoded by {@link ProgramEnvironment}; usually the same for all
@@ -11,9 +11,10 @@ import java.nio.ByteBuffer;
  * @param constant the immutable values of static fields, as an array with one four-element array per field:
  *     {@link #FIELD}; the class name prefixed with {@link #VALUE}, {@link #RECREATED} or {@link #STORED}; the field name;
  *     and the value
- * @param body an array that holds the other static fields in the same layout; the task; and, if the task is to be
- *     checked for modifications that the program will not see, the labels of its captured values and of its static
- *     fields (by qualified name)
+ * @param body an array that holds the other static fields in the same layout; the task; and, if the task can make
+ *     modifications that the program will not see, the labels of its captured values and of its static fields (by
+ *     qualified name). A task that needs neither static fields nor labels may instead be encoded by
+ *     {@link org.gridspace.graph.FlatObjectSerializer}.
  * @param isBodyInBlob whether the body is stored as an input of the job, in which case {@code body} is the name of that
  *     input
  */
@@ -29,13 +30,16 @@ public record TaskEnvelope(byte[] environment, byte[] constant, byte[] body, boo
     public static final char VALUE = '=';
     /** Class name prefix: the class's own code recreates the value, once per process. */
     public static final char RECREATED = '+';
-    /** Class name prefix: the given value is the name of the job resource that holds the actual value. */
+    /** The start of the warning about a task that changes its copy of a value. */
+    public static final String CHANGE_WARNING = "This task changes ";
+
+    /** Class name prefix, used by masters of release 95a6a2da: the value is the name of the resource that holds it. */
     public static final char STORED = '/';
 
     private static final int MAGIC = 'G' << 24 | 'P' << 16 | 1 << 8;
     private static final int HEADER_BYTES = 3 * Integer.BYTES;
 
-    /** Returns whether a task has this format. Masters of the previous release use Java serialization instead. */
+    /** Returns whether a task has this format. Masters of the previous release may use Java serialization instead. */
     public static boolean isEnvelope(byte[] task) {
         return task.length >= HEADER_BYTES && ByteBuffer.wrap(task).getInt() >>> 8 == MAGIC >>> 8;
     }

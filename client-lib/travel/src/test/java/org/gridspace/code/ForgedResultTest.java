@@ -8,16 +8,17 @@ import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
+import org.gridspace.graph.RefusedClassException;
 import org.gridspace.graph.WriteHooks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,8 @@ class ForgedResultTest {
     private static final int FIELDS = 0;
     private static final int RESOLVED = 1;
     private static final int CUSTOM = 2;
+    private static final int ARRAY = 6;
+    private static final int NUMBERS = 7;
     private static final int SILENT = 127;
     private static final int REFERENCE = 'L';
 
@@ -58,6 +61,18 @@ class ForgedResultTest {
         }
     }
 
+    /** A program whose state is private or mutable, and not serializable. */
+    static final class Program {
+        private static final PlainSettings SETTINGS = new PlainSettings();
+        static long counter = 8; // reading an object at this address would crash the JVM
+
+        private Program() {}
+    }
+
+    static final class PlainSettings {
+        String reportTo = "the owner";
+    }
+
     static final class Checked implements Serializable {
         private static final long serialVersionUID = 1;
 
@@ -75,9 +90,7 @@ class ForgedResultTest {
     }
 
     private static Object read(byte[] bytes) throws Exception {
-        var filter = new ResultFilter(Set.of(), bytes.length).of(ForgedResultTest.class);
-        return ObjectGraph.read(
-                bytes, ForgedResultTest.class.getClassLoader(), new UntrustedReadHooks(filter, bytes.length));
+        return new UntrustedChannel().read(bytes);
     }
 
     /** Builds a stream from the items, with the last object as its root. */
@@ -121,6 +134,53 @@ class ForgedResultTest {
 
         assertThatThrownBy(() -> read(forged)).isInstanceOf(IOException.class).hasMessageContaining("SETTINGS");
         assertThat(Master.SETTINGS.reportTo).isEqualTo("the owner");
+    }
+
+    /** The root of this stream is an ordinary string, so the future would complete normally. */
+    private static byte[] changeOfTheProgramsSettings() {
+        return stream(
+                constant(Program.class.getName(), "SETTINGS"),
+                List.of(CLASS, FIELDS, PlainSettings.class.getName(), 1, "", 1, "reportTo", REFERENCE),
+                List.of(TEXT, "forged", CHANGE, 1, 2, 0, 1),
+                List.of(TEXT, "the real result"));
+    }
+
+    @Test
+    void changeOfAPrivateStaticObject_behindAnOrdinaryResult_isRefused() {
+        byte[] forged = changeOfTheProgramsSettings();
+
+        assertThatThrownBy(() -> read(forged))
+                .isInstanceOf(RefusedClassException.class)
+                .hasMessageContaining("static field SETTINGS");
+        assertThat(Program.SETTINGS.reportTo).isEqualTo("the owner");
+    }
+
+    @Test
+    void changeOfAPrivateStaticObject_whoseClassesAreAccepted_isStillRefused() {
+        byte[] forged = changeOfTheProgramsSettings();
+        var channel = new UntrustedChannel().accepting("org.gridspace.code.*");
+
+        assertThatThrownBy(() -> channel.read(forged))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("may change only");
+        assertThat(Program.SETTINGS.reportTo).isEqualTo("the owner");
+    }
+
+    @Test
+    void mutablePrimitiveStaticField_isRefusedByEveryReader() {
+        byte[] forged = stream(constant(Program.class.getName(), "counter"));
+        var accepting = new UntrustedChannel().accepting("org.gridspace.code.*");
+
+        assertThatThrownBy(() -> read(forged))
+                .isInstanceOf(RefusedClassException.class)
+                .hasMessageContaining("static field counter");
+        assertThatThrownBy(() -> accepting.read(forged))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("no constant counter");
+        assertThatThrownBy(() -> ObjectGraph.read(forged, getClass().getClassLoader(), ReadHooks.TRUSTING))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("no constant counter");
+        assertThat(Program.counter).isEqualTo(8);
     }
 
     @Test
@@ -192,6 +252,44 @@ class ForgedResultTest {
                 List.of(LITERAL, Service.class.getName(), TEXT, "settings", FIRST_CLASS, 2, 2, 1));
 
         assertThat(read(forged)).isNull();
+    }
+
+    @Test
+    void url_isRefusedUnlessItIsAccepted() throws Exception {
+        Object url = URI.create("http://127.0.0.1/marker").toURL();
+
+        assertThatThrownBy(() -> new UntrustedChannel().send(url))
+                .isInstanceOf(RefusedClassException.class)
+                .hasMessageContaining("acceptResults(\"java.net.URL\")");
+        assertThat(new UntrustedChannel().accepting("java.net.URL").send(url)).hasToString(url.toString());
+    }
+
+    /** The streams declare two gigabytes, which neither reader may allocate. */
+    @Test
+    void sizeThatExceedsTheContent_isRejectedByBothReaders() {
+        List<Integer> huge = List.of(0xfe, 0xff, 0xff, 0xff, 0x07);
+        List<Object> bytes = List.of(CLASS, NUMBERS, "[B", 0, FIRST_CLASS, 1, 0);
+        List<byte[]> streams = List.of(
+                stream(CLASS, NUMBERS, "[J", 0, FIRST_CLASS, huge),
+                stream(CLASS, ARRAY, "[Ljava.lang.Object;", 0, FIRST_CLASS, huge),
+                stream(
+                        bytes,
+                        List.of(CLASS, RESOLVED, "org.gridspace.graph.Bytes", 1, "", 3),
+                        List.of("capacity", (int) 'I', "isDirect", (int) 'Z', "bytes", REFERENCE),
+                        List.of(FIRST_CLASS + 1, huge, 1, 1)),
+                stream(
+                        bytes,
+                        List.of(CLASS, RESOLVED, "org.gridspace.graph.Picture", 1, "", 4),
+                        List.of("width", (int) 'I', "height", (int) 'I', "type", (int) 'I', "pixels", REFERENCE),
+                        List.of(FIRST_CLASS + 1, huge, 2, 2, 1)));
+        for (byte[] forged : streams) {
+            assertThatThrownBy(() -> read(forged))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageFindingMatch("2147483646|1073741823");
+            assertThatThrownBy(() -> ObjectGraph.read(forged, getClass().getClassLoader(), ReadHooks.TRUSTING))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageFindingMatch("2147483646|1073741823");
+        }
     }
 
     @Test

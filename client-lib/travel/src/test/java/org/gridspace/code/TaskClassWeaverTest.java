@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.gridspace.code.fixture.SharingProgram;
-import org.gridspace.former.CodeCollector;
+import org.gridspace.graph.ObjectGraph;
+import org.gridspace.graph.ReadHooks;
 import org.gridspace.testkit.TransformingClassLoader;
 import org.gridspace.weaving.LambdaWeaver;
 import org.gridspace.weaving.WeavingLoader;
@@ -16,33 +17,32 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the weaving of tasks whose programs use shared objects. */
 class TaskClassWeaverTest {
-    @Test
-    void task_ofAProgramWithSharedObjects_sharesThemElsewhere() throws Exception {
-        PackedTask packed = new CodeCollector().pack(SharingProgram.counting(7), Map.of());
-        Object there = new SandboxLoader(packed.code()).read(packed.bytes());
-        assertThat(((Callable<?>) there).call()).isEqualTo(2007);
-        assertThat(new CodeCollector()
-                        .pack(SharingProgram.counting(8), Map.of())
-                        .code())
-                .isEqualTo(packed.code());
+    private static PackedTask pack(Object task) {
+        return new TaskPacker(true).pack(task, task.getClass(), Map.of(), BlobStore.NONE);
     }
 
     @Test
-    void lambda_thatIsSharedLater_runsWhereTheTaskIs() throws Exception {
-        CodeJar code =
-                new CodeCollector().pack(SharingProgram.counting(7), Map.of()).code();
+    void task_ofAProgramWithSharedObjects_isMarkedForWeaving() {
+        PackedTask packed = pack(SharingProgram.counting(7));
+        assertThat(packed.usesSharedObjects()).isTrue();
+        assertThat(pack(SharingProgram.counting(8)).code()).isEqualTo(packed.code());
+    }
+
+    @Test
+    void lambda_thatWeavingMadeSerializable_canBeReadFromASharedValue() throws Exception {
         var later = (Callable<?>) new TransformingClassLoader(SharingProgram.class, LambdaWeaver::weave)
                 .load()
                 .getMethod("later", int.class)
                 .invoke(null, 5);
-        byte[] shared = new SharedValues(Set.of(), SharingProgram.class.getClassLoader()).write(later);
-        Object there = new SandboxLoader(code).read(shared);
+        ClassLoader loader = SharingProgram.class.getClassLoader();
+        byte[] shared = new SharedValues(Set.of(), loader).write(later);
+        Object there = ObjectGraph.read(shared, loader, ReadHooks.TRUSTING);
         assertThat(((Callable<?>) there).call()).isEqualTo(5);
     }
 
     @Test
     void task_withALockInASharedField_isRefusedWithWhatHelps() {
-        assertThatThrownBy(() -> new CodeCollector().pack(SharingProgram.locking(), Map.of()))
+        assertThatThrownBy(() -> pack(SharingProgram.locking()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("Locked.lock")
                 .hasMessageContaining("synchronized");
@@ -67,10 +67,8 @@ class TaskClassWeaverTest {
                     .getMethod("counting", int.class)
                     .invoke(null, 7);
             assertThat(task.call()).isEqualTo(2007);
-            assertThat(new CodeCollector().pack(task, Map.of()).code())
-                    .isEqualTo(new CodeCollector()
-                            .pack(SharingProgram.counting(7), Map.of())
-                            .code());
+            assertThat(pack(task).code())
+                    .isEqualTo(pack(SharingProgram.counting(7)).code());
         }
     }
 }

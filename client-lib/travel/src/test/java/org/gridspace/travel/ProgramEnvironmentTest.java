@@ -3,6 +3,8 @@ package org.gridspace.travel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.TimeZone;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +17,6 @@ class ProgramEnvironmentTest {
     @AfterEach
     void reset() {
         System.clearProperty(NAME);
-        System.clearProperty("db.password");
         TimeZone.setDefault(zone);
         Locale.setDefault(locale);
     }
@@ -25,7 +26,8 @@ class ProgramEnvironmentTest {
         System.setProperty(NAME, "one\ntwo\\n");
         TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
         Locale.setDefault(Locale.GERMANY);
-        assertThat(ProgramEnvironment.read(ProgramEnvironment.capture(false, true)))
+        assertThat(ProgramEnvironment.read(
+                        ProgramEnvironment.capture(false, ProgramEnvironment.properties(Set.of()), Set.of())))
                 .containsEntry("-" + NAME, "one\ntwo\\n")
                 .containsEntry("zone", "Asia/Tokyo")
                 .containsEntry("locale", "de-DE")
@@ -33,20 +35,21 @@ class ProgramEnvironmentTest {
     }
 
     @Test
-    void here_propertyThatLooksLikeASecret_isForOwnWorkersOnly() {
-        System.setProperty("db.password", "x");
-        assertThat(ProgramEnvironment.read(ProgramEnvironment.capture(false, false)))
-                .doesNotContainKey("-db.password");
-        assertThat(ProgramEnvironment.read(ProgramEnvironment.capture(false, true)))
-                .containsEntry("-db.password", "x");
-        assertThat(ProgramEnvironment.secretProperties()).contains("db.password");
+    void capture_withheldProperty_canBeRecognizedButIsNotNamed() {
+        Map<String, String> read =
+                ProgramEnvironment.read(ProgramEnvironment.capture(false, Map.of(), Set.of("db.password")));
+
+        WithheldNames withheld = WithheldNames.parse(read.getOrDefault(ProgramEnvironment.WITHHELD, ""));
+        assertThat(withheld.contains("db.password")).isTrue();
+        assertThat(withheld.contains("db.user")).isFalse();
+        assertThat(read.toString()).doesNotContain("db.password");
     }
 
     @Test
-    void stamp_somethingWasSet_isAnotherOne() {
-        long before = ProgramEnvironment.stamp(false);
-        assertThat(ProgramEnvironment.stamp(false)).isEqualTo(before);
+    void isCurrent_somethingWasSet_isFalse() {
+        var before = new EnvironmentStamp(false);
+        assertThat(before.isCurrent()).isTrue();
         System.setProperty(NAME, "x");
-        assertThat(ProgramEnvironment.stamp(false)).isNotEqualTo(before);
+        assertThat(before.isCurrent()).isFalse();
     }
 }

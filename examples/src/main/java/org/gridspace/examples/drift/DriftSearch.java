@@ -9,8 +9,8 @@ import org.gridspace.examples.ProgressListener;
 import org.gridspace.examples.TaskBatchRunner;
 
 /**
- * Runs the master side of the signal search: submits one task per coarse drift rate and merges the hits. Stateless and
- * thread-safe.
+ * Coordinates the signal search: submits one task for each coarse step of the frequency drift rate, and merges the
+ * detected signals. Stateless and thread-safe.
  */
 final class DriftSearch {
     private DriftSearch() {}

@@ -6,7 +6,7 @@ import java.util.List;
 import org.gridspace.task.GridCallable;
 
 /**
- * Task that searches the whole band for signals whose drift rate is close to one coarse drift rate.
+ * Task that searches the whole frequency band for signals whose frequency drifts at approximately one given rate.
  *
  * @param recording the recording to search
  * @param plan the search parameters

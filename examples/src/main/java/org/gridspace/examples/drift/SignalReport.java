@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Prints the table of detected signals and checks that every planted signal was found.
+ * Prints the table of detected signals. For a generated recording, also checks that the search found every signal that
+ * was added.
  *
  * @param hits all hits, strongest first
  * @param planted the signals that were added to a generated recording; empty if the user supplied the recording

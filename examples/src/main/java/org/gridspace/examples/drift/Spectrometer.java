@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Computes the power spectra of a recording after removing a given drift rate, so that a signal with that drift stays
- * in one channel. Confined to one thread.
+ * Computes the power spectra of a recording after compensating for a given frequency drift, so that a signal with that
+ * drift stays in one frequency channel. Confined to one thread.
  */
 final class Spectrometer {
     /** The mean noise power in a normalized spectrum. */

@@ -4,7 +4,8 @@ import java.util.Arrays;
 
 /**
  * Sums the power along every straight line through a block of spectrogram channels, using Taylor's tree algorithm
- * (1974). The algorithm reuses each sum over half of the rows for several lines over all rows. Confined to one thread.
+ * (1974). Lines that overlap in one half of the spectrogram share the partial sum for that half. Confined to one
+ * thread.
  */
 final class TaylorTree {
     private final int rows;

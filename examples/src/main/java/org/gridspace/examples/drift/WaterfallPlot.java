@@ -19,8 +19,8 @@ import javax.imageio.ImageWriter;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /**
- * Draws a PNG image with a waterfall plot (a spectrogram with time running downwards) for each of the strongest hits.
- * Two dashed lines enclose the detected signal.
+ * Draws a PNG image with a waterfall plot (a spectrogram with time running downwards) for each of the strongest
+ * detected signals. Two dashed lines enclose the detected signal.
  */
 final class WaterfallPlot {
     /** The maximum number of plots in the image. */

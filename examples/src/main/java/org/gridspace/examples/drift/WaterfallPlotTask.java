@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.gridspace.task.GridCallable;
 
 /**
- * Task that computes the data for the waterfall plot of one hit.
+ * Task that computes the data for the waterfall plot of one detected signal (a hit).
  *
  * <p>The result has one row per spectrum and is centered on the midpoint of the hit's line. Each row is averaged with
  * its neighbors along the hit's drift, because a signal is barely visible in a single spectrum. The mean noise power in

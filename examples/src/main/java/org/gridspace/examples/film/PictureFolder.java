@@ -18,7 +18,8 @@ import javax.imageio.stream.ImageInputStream;
 import org.gridspace.examples.ExampleArgumentException;
 
 /**
- * The files of a directory, divided into images and other files. Images are recognized by content, not by extension.
+ * Lists the files of a directory, divided into images and other files. Images are recognized by content, not by
+ * extension.
  *
  * @param pictures the images, sorted by name with embedded numbers compared numerically (2 before 10)
  * @param skipped the files that are not images, excluding hidden files

@@ -2,7 +2,6 @@ package org.gridspace.examples.primes;
 
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import org.gridspace.examples.Example;
 import org.gridspace.examples.ExampleArguments;
 import org.gridspace.examples.ExampleOption;
@@ -34,8 +33,7 @@ public final class PrimesExample implements Example {
     }
 
     @Override
-    public int run(Grid grid, ExampleArguments arguments, PrintWriter out, ProgressListener progress)
-            throws InterruptedException, ExecutionException {
+    public int run(Grid grid, ExampleArguments arguments, PrintWriter out, ProgressListener progress) {
         long limit = arguments.number("limit", DEFAULT_LIMIT, 0, Primes.MAX_LIMIT);
         try (GridExecutor pool = grid.executor(name())) {
             out.println("primes<=" + limit + ": " + Primes.count(pool, limit, progress));

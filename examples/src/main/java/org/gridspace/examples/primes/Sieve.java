@@ -35,15 +35,15 @@ final class Sieve {
      *
      * @param from the start of the interval, inclusive; at least 0
      * @param to the end of the interval, exclusive; at most {@link Primes#MAX_LIMIT} + 1
+     * @param primes the {@link BasePrimes} up to at least the square root of the last number
      */
-    static long count(long from, long to) {
+    static long count(long from, long to, int[] primes) {
         long two = from <= 2 && to > 2 ? 1 : 0;
         long first = Math.max(from, 3) | 1;
-        return first >= to ? two : two + new Sieve(first, to).run();
+        return first >= to ? two : two + new Sieve(first, to).run(primes);
     }
 
-    private long run() {
-        int[] primes = BasePrimes.upTo(BasePrimes.integerSqrt(to - 1));
+    private long run(int[] primes) {
         long[] next = new long[primes.length]; // for each prime, the next bit to cross out
         int used = 0;
         long count = 0;

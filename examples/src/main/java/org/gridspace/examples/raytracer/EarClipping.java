@@ -105,7 +105,7 @@ final class EarClipping {
                 enqueue(corner, STEPS[at + 1]);
             }
         }
-        throw new IllegalStateException("no corner is left to cut");
+        throw new IllegalStateException("cannot split a polygon of the mesh into triangles");
     }
 
     private boolean allows(Step step, int corner) {

@@ -66,7 +66,7 @@ record Mesh(float[] positions, int[] corners, float[] normals, double height, do
     private static double extent(double[] low, double[] high) throws ObjFormatException {
         double extent = Math.max(Math.max(high[0] - low[0], high[1] - low[1]), high[2] - low[2]);
         if (!(extent > 0)) {
-            throw new ObjFormatException("all vertices are at the same position");
+            throw new ObjFormatException("the mesh cannot be rendered: all vertices are at the same position");
         }
         return extent;
     }

@@ -9,11 +9,11 @@ import org.gridspace.grid.JobOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scene that is ready to be sent to a grid, together with the job options that send it. Close it after the job has
- * finished, to delete its temporary file.
+ * A scene that is ready to be sent to a grid, together with the job options that attach it to a job. Close this object
+ * after the job has finished, to delete its temporary file.
  *
- * <p>A small scene is sent as an OBJ file, and each worker builds it. A large scene is built by the master, which has
- * no sandbox memory limit, and the tasks map the result into memory.
+ * <p>A small scene is sent as an OBJ file, and each worker builds the scene from that file. A large scene is built by
+ * the submitting program, which has no sandbox memory limit, and the tasks map the built scene into memory.
  */
 final class PreparedScene implements AutoCloseable {
     /** The largest number of triangles that a sandbox with the default policy can build comfortably. */

@@ -4,8 +4,8 @@ import net.jini.core.entry.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A space entry that holds a partly rendered image, which the web console displays. The space contains one entry per
- * name.
+ * A space entry that holds a partly rendered image, which the web console displays. The space contains one such entry
+ * for each image name.
  */
 public final class Preview implements Entry {
     private static final long serialVersionUID = 1L;

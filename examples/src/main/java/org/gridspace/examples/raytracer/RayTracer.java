@@ -11,7 +11,7 @@ import org.gridspace.examples.TaskBatchRunner;
 
 /**
  * Renders an image in parallel: splits it into tiles, submits one task per tile and assembles the results. Runs in the
- * master. Stateless and thread-safe.
+ * program that submits the tasks. Stateless and thread-safe.
  */
 public final class RayTracer {
     /** The name of the job resource that holds the scene file. */

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.gridspace.task.JobSpace;
 
-/** The location from which a task loads the scene. */
+/** Tells a task where to load the scene from. */
 public sealed interface SceneSource extends Serializable {
 
     /** Returns the content of the scene file. Called in the process that runs the task, once per process. */

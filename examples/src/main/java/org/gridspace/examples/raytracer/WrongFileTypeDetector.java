@@ -5,7 +5,7 @@ import java.util.TreeMap;
 
 /**
  * Recognizes files that are not in the OBJ format by their first characters, so that the error message can name the
- * actual format. In the signatures, U+FFFD stands for a byte that cannot be decoded.
+ * actual format. In this class's table of file signatures, U+FFFD stands for a byte that cannot be decoded.
  */
 final class WrongFileTypeDetector {
     private static final Map<String, String> SIGNATURES = new TreeMap<>(Map.ofEntries(

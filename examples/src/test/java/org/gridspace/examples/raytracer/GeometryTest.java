@@ -57,7 +57,7 @@ class GeometryTest {
     void mesh_withoutExtent_isRefused() {
         assertThatThrownBy(() -> Mesh.of(obj("v 1 1 1\nf 1 1 1")))
                 .isInstanceOf(ObjFormatException.class)
-                .hasMessage("all vertices are at the same position");
+                .hasMessage("the mesh cannot be rendered: all vertices are at the same position");
     }
 
     @Test

@@ -14,8 +14,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.imageio.ImageIO;
-import org.gridspace.code.TaskSerializer;
 import org.gridspace.examples.ProgressListener;
+import org.gridspace.graph.ObjectGraph;
+import org.gridspace.graph.WriteHooks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -108,10 +109,10 @@ class RayTracerTest {
     }
 
     @Test
-    void tile_forAGrid_isSmall() {
+    void tile_forAGrid_isSmall() throws Exception {
         var tile = new RenderTile(new SceneSource.Resource("/" + RayTracer.SCENE_RESOURCE), SMALL, 0, 0, 48, 48);
 
-        assertThat(TaskSerializer.serialize(tile)).hasSizeLessThan(800);
+        assertThat(ObjectGraph.write(tile, WriteHooks.PLAIN)).hasSizeLessThan(800);
     }
 
     private static int red(int rgb) {

@@ -26,7 +26,8 @@ import org.springframework.boot.loader.launch.JarLauncher;
 
 /** Tests which of a program's files and properties are visible on a real worker, for common class path layouts. */
 class SecretsStayHomeIT {
-    private static final List<String> FILES = List.of("words.txt", "application.yml", "keys/server.p12", ".git/config");
+    private static final List<String> FILES =
+            List.of("words.txt", "application.yml", "db.properties", "keys/server.p12", ".git/config");
 
     @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the test program prints its result
     private static final String SOURCE = """
@@ -37,22 +38,51 @@ class SecretsStayHomeIT {
                     return Stream.concat(
                             Stream.of("words.txt", "application.yml", "keys/server.p12", ".git/config", "own/local")
                                     .filter(name -> Squares.class.getClassLoader().getResource(name) != null),
-                            Stream.of("max.tokens", "db.pass", "db.url").filter(name -> System.getProperty(name) != null))
-                            .toList().toString();
+                            Stream.of("max.tokens", "db.pass", "db.url", "SHOP.NAME".toLowerCase(), "listed.token")
+                                    .filter(name -> System.getProperty(name) != null))
+                            .toList().toString()
+                            + Integer.getInteger("max.tokens", 64) + hasBundle("DB".toLowerCase()) + neighbor();
+                }
+
+                static String neighbor() {
+                    var words = new java.io.File(Squares.class.getResource("/words.txt").getFile());
+                    return new java.io.File(words.getParentFile(), "application.yml").isFile() ? " in one folder" : "";
+                }
+
+                static boolean hasBundle(String name) {
+                    try {
+                        return java.util.ResourceBundle.getBundle(name) != null;
+                    } catch (java.util.MissingResourceException e) {
+                        return false;
+                    }
                 }
 
                 public static void main(String[] args) throws Exception {
                     System.setProperty("max.tokens", "512");
                     System.setProperty("db.pass", "MOCK");
                     System.setProperty("db.url", "jdbc:postgresql://db/x?password=MOCK");
-                    try (var grid = org.gridspace.grid.Grid.connect(args[0]); var pool = grid.executor("secrets")) {
+                    System.setProperty("shop.name", "MOCK");
+                    System.setProperty("listed.token", "for everyone");
+                    var options = org.gridspace.grid.JobOptions.builder().property("listed.token").build();
+                    try (var grid = org.gridspace.grid.Grid.connect(args[0]); var pool = grid.executor("secrets", options)) {
+                        pool.submit(() -> found()).get();
+                        System.setProperty("shop.name", "MOCK 2"); // the next task gets a new sandbox process
                         System.out.println(pool.submit(() -> found()).get());
+                        pool.submit(() -> System.getProperties()).get();
                     }
                 }
             }
             """;
 
-    private static final String NO_SECRETS = "[words.txt, max.tokens]";
+    private static final String NO_SECRETS = "[words.txt, max.tokens, listed.token]512false";
+
+    private static final List<String> REMEDIES = List.of(
+            "resource(\"application.yml\"",
+            "resource(\"db.properties\"",
+            "resource(\"keys/server.p12\"",
+            "property(\"db.pass\")",
+            "property(\"db.url\")",
+            "property(\"shop.name\")");
 
     @TempDir
     private static Path folder;
@@ -111,11 +141,16 @@ class SecretsStayHomeIT {
                 new ProcessBuilder(command).redirectError(errors.toFile()).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(Files.readString(errors)).isZero();
-        assertThat(errors)
-                .as("the log names what was withheld")
-                .content()
-                .contains("application.yml", "db.pass", "db.url")
-                .doesNotContain("MOCK");
+        String log = Files.readString(errors);
+        assertThat(log).containsOnlyOnce("resource(\".git/config\"").doesNotContain("MOCK");
+        if (home.endsWith("lender")) {
+            assertThat(log).doesNotContain("untrusted");
+        } else {
+            for (String option : REMEDIES) {
+                assertThat(log).containsOnlyOnce(option);
+            }
+            assertThat(log).contains("trust(", "trustedWorkersOnly()").doesNotContain("max.tokens", "words.txt");
+        }
         return printed.strip();
     }
 
@@ -164,6 +199,7 @@ class SecretsStayHomeIT {
     @Test
     void secretFiles_onTheOwnersWorker_areThere() throws Exception {
         assertThat(foundOnClassPath(folder.resolve("lender"), withFiles(program.compiled())))
-                .isEqualTo("[words.txt, application.yml, keys/server.p12, max.tokens]");
+                .isEqualTo(
+                        "[words.txt, application.yml, keys/server.p12, max.tokens, db.pass, db.url, shop.name, listed.token]512true in one folder");
     }
 }

@@ -99,6 +99,38 @@ class WaysToStartIT {
                 .isEqualTo(ReadmeProgram.SQUARES);
     }
 
+    /** The module neither requires {@code jdk.unsupported} nor opens its package. */
+    @Test
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the program prints its results
+    void modulePath_recordsAndSharedValues_travelOnBothKindsOfGrid() throws Exception {
+        Path module = program.withSource("""
+                        import org.gridspace.grid.*;
+
+                        public class Squares {
+                            record Side(int length) implements java.io.Serializable {}
+
+                            record Square(Side side, int area) {}
+
+                            public static void main(String[] args) throws Exception {
+                                run(Grid.connect(args[0]));
+                                run(Grid.inProcess());
+                            }
+
+                            static void run(Grid grid) throws Exception {
+                                try (grid; GridExecutor pool = grid.executor("module")) {
+                                    var side = new Side(3);
+                                    var squares = grid.<String, Square>map("module");
+                                    squares.put("first", new Square(side, 9));
+                                    System.out.println(pool.submit(() -> new Square(side, squares.get("first").area())).get());
+                                }
+                            }
+                        }
+                        """).module();
+        assertThat(java("--add-modules", "ALL-MODULE-PATH", "-p", classPath(module), "-m", "app/app.Squares", address)
+                        .lines())
+                .containsExactly("Square[side=Side[length=3], area=9]", "Square[side=Side[length=3], area=9]");
+    }
+
     @Test
     void flatJar_ownGrid() throws Exception {
         Path jar = Packed.flat(folder.resolve("flat.jar"), program.compiled(), program.jars());
@@ -151,6 +183,13 @@ class WaysToStartIT {
                 "Grid grid = Grid.connect(\"" + address + "\");",
                 "GridExecutor pool = grid.executor(\"shell\");",
                 "System.out.println(pool.submit(() -> times(6)).get());",
+                "record Box(int content) {}",
+                "var boxes = grid.<String, Box>map(\"shell\");",
+                "boxes.put(\"first\", new Box(5));",
+                "System.out.println(pool.submit(() -> new Box(times(boxes.get(\"first\").content()))).get());",
+                "pool.close(); grid.close();",
+                "grid = Grid.inProcess(); pool = grid.executor(\"shell\");",
+                "System.out.println(pool.submit(() -> new Box(times(2))).get());",
                 "pool.close(); grid.close();",
                 "/exit",
                 "");
@@ -165,6 +204,6 @@ class WaysToStartIT {
                         ReadmeProgram.classPath(program.jars()),
                         "-")
                 .toArray(String[]::new);
-        assertThat(output(lines, shell)).isEqualTo("42");
+        assertThat(output(lines, shell).lines()).containsExactly("42", "Box[content=35]", "Box[content=14]");
     }
 }

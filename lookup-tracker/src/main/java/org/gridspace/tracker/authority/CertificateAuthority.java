@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ public final class CertificateAuthority implements CertificateService {
     private static final String MEMBERS = CredentialsDirectory.CA_DIRECTORY + "/members/";
     private static final String LOCK = CredentialsDirectory.CA_DIRECTORY + "/lock";
     private static final String MAC = "HmacSHA256";
+    private static final int MAX_HOST_NAMES = 4;
 
     private final MemberCredentials own;
     private final CredentialsDirectory folder;
@@ -85,7 +87,7 @@ public final class CertificateAuthority implements CertificateService {
             folder.write(CredentialsDirectory.KEY, Pem.of(memberKey));
             folder.write(KEY, Pem.of(key));
             X509Certificate certificate =
-                    CertificateGenerator.of(first, memberKey.getPublic(), key.getPrivate(), clock.instant());
+                    CertificateGenerator.of(first, memberKey.getPublic(), List.of(), key, clock.instant());
             list(
                     folder,
                     new MemberRecord(
@@ -121,7 +123,8 @@ public final class CertificateAuthority implements CertificateService {
             folder.tracker(tracker);
             JoinProtocol.store(folder, own().authority(), join(token.secret(), key.getPublic()), Clock.systemUTC());
         } catch (GeneralSecurityException e) {
-            throw new IOException("cannot use the generated credentials", e);
+            throw new IOException(
+                    "the certificate authority cannot load the credentials that it has just generated", e);
         }
     }
 
@@ -210,10 +213,11 @@ public final class CertificateAuthority implements CertificateService {
                         + "; run `gridspace keys issue NAME` to create a token for another machine");
             } else if (!known.hasJoined() && own.now().isAfter(known.until())) {
                 throw new NotAdmitted("this token expired at " + known.until() + "; run `gridspace keys issue " + name
-                        + " --role " + member.rolesText() + "` to create a new one");
+                        + " --role " + member.rolesText()
+                        + (member.owner().equals(name) ? "" : " --owner " + member.owner()) + "` to create a new one");
             }
             LOG.log(Level.INFO, member + " is joining the grid");
-            return certify(known, memberKey) + ownerSecret(key, member);
+            return certify(known, memberKey, List.of()) + ownerSecret(key, member);
         });
     }
 
@@ -222,7 +226,42 @@ public final class CertificateAuthority implements CertificateService {
     }
 
     @Override
-    public String renew(Member member, PublicKey memberKey) throws IOException {
+    public String renew(Member member, X509Certificate previous, String hostName, InetAddress from) throws IOException {
+        // A browser that trusts this authority accepts every name in a certificate, so no member may choose one freely.
+        List<HostName> verified = member.isLender()
+                ? List.of()
+                : hostNames(previous, hostName).stream()
+                        .filter(name -> name.resolvesTo(from))
+                        .toList();
+        return renew(member, previous.getPublicKey(), verified);
+    }
+
+    /** Renews the certificate of the CA's own machine, and adds the given DNS name or IP address unless it is empty. */
+    public void renewOwnCertificate(String hostName) throws IOException {
+        X509Certificate previous = own.certificate();
+        own.renewal().adopt(renew(own.member(), previous.getPublicKey(), hostNames(previous, hostName)));
+    }
+
+    /** Returns whether a certificate contains the given DNS name or IP address. */
+    public static boolean hasHostName(X509Certificate certificate, String hostName) throws IOException {
+        return HostName.parse(hostName)
+                .filter(hostNames(certificate, "")::contains)
+                .isPresent();
+    }
+
+    /** Returns the added name, if it is valid, and the most recent names of a certificate. */
+    private static List<HostName> hostNames(X509Certificate certificate, String added) throws IOException {
+        try {
+            return Stream.concat(HostName.parse(added).stream(), HostName.in(certificate).stream())
+                    .distinct()
+                    .limit(MAX_HOST_NAMES)
+                    .toList();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot read the host names of a certificate: " + e.getMessage(), e);
+        }
+    }
+
+    private String renew(Member member, PublicKey memberKey, List<HostName> hosts) throws IOException {
         return change(() -> {
             // The member records may have been restored from a backup that was made before the member joined.
             MemberRecord known =
@@ -230,12 +269,13 @@ public final class CertificateAuthority implements CertificateService {
             if (!known.key().equals(digest(memberKey))) {
                 throw new NotAdmitted("another machine has already joined under the name " + member.name());
             }
-            return certify(known, memberKey);
+            return certify(known, memberKey, hosts);
         });
     }
 
-    private String certify(MemberRecord known, PublicKey memberKey) throws IOException, GeneralSecurityException {
-        X509Certificate made = CertificateGenerator.of(known.member(), memberKey, key.getPrivate(), own.now());
+    private String certify(MemberRecord known, PublicKey memberKey, List<HostName> hosts)
+            throws IOException, GeneralSecurityException {
+        X509Certificate made = CertificateGenerator.of(known.member(), memberKey, hosts, key, own.now());
         list(
                 folder,
                 new MemberRecord(
@@ -250,7 +290,7 @@ public final class CertificateAuthority implements CertificateService {
     public void renewOwnCertificateIfDue() {
         try {
             if (own.now().isAfter(own.renewal().dueTime())) {
-                own.renewal().adopt(renew(own.member(), own.certificate().getPublicKey()));
+                renewOwnCertificate("");
             }
         } catch (IOException e) {
             LOG.log(Level.ERROR, "cannot renew the certificate of this machine: " + e.getMessage());

@@ -22,7 +22,7 @@ public record MemberRecord(Member member, String token, String key, Instant unti
     static MemberRecord parse(String text) {
         List<String> lines = text.lines().toList();
         if (lines.size() != LINES) {
-            throw new IllegalArgumentException("the member record is corrupt");
+            throw new IllegalArgumentException("the certificate authority's stored record of a member is corrupt");
         }
         return new MemberRecord(
                 Member.parse(lines.get(0)),

@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberServerSocket;
 import org.gridspace.keys.MemberSocket;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.keys.Sockets;
 import org.gridspace.vocabulary.HostPort;
 
 /**
  * Forwards connections to hosts that cannot be reached directly, for example because they are behind NAT. The relay
- * checks whether a host is reachable and allocates a port for it if it is not. Thread-safe.
+ * checks whether a host is reachable and allocates a port for each unreachable host. Thread-safe.
  */
 public final class Relay implements AutoCloseable {
     /** The default control port, to which hosts connect. The allocated ports follow the control port. */
@@ -59,11 +59,11 @@ public final class Relay implements AutoCloseable {
      * @param bytesPerSecond the rate limit for all hosts and both directions together
      * @throws IllegalArgumentException if the process has no credentials or the rate is too low
      */
-    public static Relay start(String host, int port, long bytesPerSecond) throws IOException {
-        if (ProcessCredentials.ofProcess() == null) {
+    public static Relay start(String host, int port, long bytesPerSecond, Identity identity) throws IOException {
+        if (!identity.isMember()) {
             throw new IllegalArgumentException("a relay requires a grid with credentials");
         }
-        var relay = new Relay(MemberServerSocket.at(host, port), requireRate(bytesPerSecond));
+        var relay = new Relay(MemberServerSocket.at(host, port, identity), requireRate(bytesPerSecond));
         SocketForwarder.start(() ->
                 Sockets.acceptAll(relay.serverSocket, socket -> SocketForwarder.start(() -> relay.serve(socket))));
         return relay;
@@ -180,7 +180,7 @@ public final class Relay implements AutoCloseable {
                 return new ServerSocket(
                         Math.min(first + (offset + i) % MAX_HOSTS, 0xffff), 128, serverSocket.getInetAddress());
             } catch (BindException e) {
-                LOG.log(Level.TRACE, "Taken", e);
+                LOG.log(Level.TRACE, "A relay port is in use; trying the next one", e);
             }
         }
         throw new BindException("all " + MAX_HOSTS + " relay ports are in use");

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import org.gridspace.common.Backoff;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.keys.GridSockets;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberSocket;
 import org.gridspace.keys.Sockets;
 import org.gridspace.vocabulary.HostPort;
@@ -28,13 +29,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains a host's control connection to a relay and reconnects whenever it fails. Stops by itself if a relay finds
- * that the host is directly reachable. Thread-safe; uses one thread, plus two for each client.
+ * that the host is directly reachable. Thread-safe; uses one thread, plus two for each client connection that it
+ * forwards.
  */
 public final class RelayClient implements AutoCloseable {
     private static final Logger LOG = System.getLogger(RelayClient.class.getName());
     private static final int CONNECT_MILLIS = 2_000;
     private static final Backoff PAUSE_SECONDS = new Backoff(1, 16);
 
+    private final Identity identity;
     private final HostPort own;
     private final boolean isNeeded;
     private final Supplier<List<HostPort>> relays;
@@ -45,7 +48,13 @@ public final class RelayClient implements AutoCloseable {
     private volatile @Nullable HostPort reached;
     private int lastPort; // confined to the thread
 
-    private RelayClient(HostPort own, boolean isNeeded, Supplier<List<HostPort>> relays, Consumer<HostPort> reachedAt) {
+    private RelayClient(
+            Identity identity,
+            HostPort own,
+            boolean isNeeded,
+            Supplier<List<HostPort>> relays,
+            Consumer<HostPort> reachedAt) {
+        this.identity = identity;
         this.own = own;
         this.isNeeded = isNeeded;
         this.relays = relays;
@@ -62,8 +71,12 @@ public final class RelayClient implements AutoCloseable {
      *     address
      */
     public static RelayClient open(
-            HostPort own, boolean isNeeded, Supplier<List<HostPort>> relays, Consumer<HostPort> reachedAt) {
-        var line = new RelayClient(own, isNeeded, relays, reachedAt);
+            Identity identity,
+            HostPort own,
+            boolean isNeeded,
+            Supplier<List<HostPort>> relays,
+            Consumer<HostPort> reachedAt) {
+        var line = new RelayClient(identity, own, isNeeded, relays, reachedAt);
         SocketForwarder.start(line::run);
         return line;
     }
@@ -94,7 +107,7 @@ public final class RelayClient implements AutoCloseable {
 
     /** Uses a relay until the connection ends. Returns whether the relay answered. */
     private boolean use(HostPort relay) {
-        try (Socket socket = new GridSockets().createSocket()) {
+        try (Socket socket = GridSockets.toServers(identity).createSocket()) {
             line = socket;
             if (closed.getCount() == 0) {
                 return true;
@@ -165,7 +178,7 @@ public final class RelayClient implements AutoCloseable {
                             .array());
             forwarder.join(outer, inner);
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "Cannot pick up a client connection from the relay", e);
+            LOG.log(Level.DEBUG, "Cannot accept a client's connection through the relay", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

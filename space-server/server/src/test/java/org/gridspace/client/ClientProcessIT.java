@@ -13,6 +13,7 @@ import java.util.UUID;
 import net.jini.core.entry.Entry;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.session.ClientConfig;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -116,7 +117,7 @@ class ClientProcessIT {
                     System.out.println("taken");
                 }
             }
-            SpaceClient client = SpaceClient.connect(address, SHORT);
+            SpaceClient client = SpaceClient.connect(address, SHORT, Identity.ANONYMOUS);
             PendingMatch<Marker> take = client.take(ANY_JOB, Long.MAX_VALUE);
             if (args[3].equals("block")) {
                 client.census().get(); // returns only after the take has blocked

@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.code.SharedValues;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -275,7 +276,7 @@ class HeapCallsTest {
     @Test
     void step_inASpaceThatIsGone_saysWhyOnce() {
         server.close();
-        var calls = new HeapCalls(() -> BlockingCalls.shared(server.address()), VALUES);
+        var calls = new HeapCalls(() -> BlockingCalls.shared(server.address(), Identity.ANONYMOUS), VALUES);
 
         assertThatThrownBy(() -> enter(calls, 0))
                 .isInstanceOf(HeapFailure.class)

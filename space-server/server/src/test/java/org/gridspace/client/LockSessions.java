@@ -2,6 +2,7 @@ package org.gridspace.client;
 
 import java.io.IOException;
 import org.gridspace.client.session.ClientConfig;
+import org.gridspace.keys.Identity;
 
 /** Provides locks in a dedicated session, separate from the session that the whole process shares. */
 public final class LockSessions implements AutoCloseable {
@@ -22,7 +23,7 @@ public final class LockSessions implements AutoCloseable {
 
     /** Opens a session with a lease of one second. */
     public static LockSessions brief(SpaceAddress address) throws IOException {
-        return new LockSessions(SpaceClient.connect(address, SHORT));
+        return new LockSessions(SpaceClient.connect(address, SHORT, Identity.ANONYMOUS));
     }
 
     /** Returns the lease of a {@link #brief} session in milliseconds. */

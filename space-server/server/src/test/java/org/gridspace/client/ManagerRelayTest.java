@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import net.jini.core.transaction.Transaction;
 import net.jini.core.transaction.server.ServerTransaction;
 import net.jini.core.transaction.server.TransactionManager;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.contract.Mahalo;
 import org.gridspace.server.contract.Note;
 import org.gridspace.server.engine.command.Polling;
@@ -51,7 +52,8 @@ class ManagerRelayTest {
                         }
                         return method.invoke(manager, given);
                     });
-            relay = new TransactionRelay<>(TransactionManager.class, Set.of("join", "getState"), "127.0.0.1", counting);
+            relay = new TransactionRelay<>(
+                    TransactionManager.class, Set.of("join", "getState"), "127.0.0.1", Identity.ANONYMOUS, counting);
         }
 
         Transaction transaction(long id) {

@@ -12,6 +12,7 @@ import net.jini.core.lease.Lease;
 import org.gridspace.client.session.ClientConfig;
 import org.gridspace.code.SharedValues;
 import org.gridspace.failure.SessionLost;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
@@ -80,7 +81,7 @@ class OutageTest {
 
     @Test
     void take_spaceAwayForLongerThanItsSession_staysTaken() throws Exception {
-        try (SpaceClient client = SpaceClient.connect(server.address(), MUTE)) {
+        try (SpaceClient client = SpaceClient.connect(server.address(), MUTE, Identity.ANONYMOUS)) {
             client.write(new Marker("job", 1), Lease.FOREVER).get();
             PendingMatch<Marker> blocked = client.take(new Marker("other", null), Long.MAX_VALUE);
             assertThat(client.take(new Marker("job", null), 0).future().get()).isPresent();
@@ -95,7 +96,7 @@ class OutageTest {
     @Test
     void monitor_spaceAwayForLongerThanItsSession_isFreeBeforeThatSessionsLeaseIsOver() throws Exception {
         var config = new ClientConfig(8_000, 600_000, 5_000, 600_000);
-        try (SpaceClient client = SpaceClient.connect(server.address(), config)) {
+        try (SpaceClient client = SpaceClient.connect(server.address(), config, Identity.ANONYMOUS)) {
             assertThat(enter(client, 0)).isPositive();
             PendingMatch<Marker> blocked = client.read(new Marker("other", null), Long.MAX_VALUE);
             beAwayFor(blocked);
@@ -108,7 +109,7 @@ class OutageTest {
         try (SpaceServer memory = SpaceServer.start(
                         new SpaceServerConfig("gone", "127.0.0.1", 0, id, ConnectionLimits.standard()));
                 var way = new CuttingProxy(memory.address(), 1, 0);
-                SpaceClient client = SpaceClient.connect(way.address(), MUTE)) {
+                SpaceClient client = SpaceClient.connect(way.address(), MUTE, Identity.ANONYMOUS)) {
             client.write(new Marker("job", 1), Lease.FOREVER).get();
             PendingMatch<Marker> blocked = client.take(new Marker("other", null), Long.MAX_VALUE);
             assertThat(client.take(new Marker("job", null), 0).future().get()).isPresent();
@@ -122,7 +123,7 @@ class OutageTest {
 
     @Test
     void take_clientClosedWhileSpaceIsAway_staysTaken() throws Exception {
-        SpaceClient client = SpaceClient.connect(server.address(), MUTE);
+        SpaceClient client = SpaceClient.connect(server.address(), MUTE, Identity.ANONYMOUS);
         client.write(new Marker("job", 1), Lease.FOREVER).get();
         assertThat(client.take(new Marker("job", null), 0).future().get()).isPresent();
         int port = server.address().port();

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.session.ClientConfig;
 import org.gridspace.failure.SessionLost;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -176,7 +177,7 @@ class ReconnectTest {
 
     @Test
     void idleSession_outlivesItsLease() throws Exception {
-        try (SpaceClient idle = SpaceClient.connect(server.address(), SHORT)) {
+        try (SpaceClient idle = SpaceClient.connect(server.address(), SHORT, Identity.ANONYMOUS)) {
             PendingMatch<Marker> blocked = idle.take(ANY_JOB, Long.MAX_VALUE);
             // Wait for longer than the session's lease, so that only heartbeats keep the session alive.
             assertThat(direct.take(new Marker("never", null), 2 * SHORT.leaseMillis())
@@ -218,7 +219,7 @@ class ReconnectTest {
             var other = new SpaceAddress.Replica(
                     server.address().host(), server.address().port());
             var both = new SpaceAddress(silent.host(), silent.port(), silent.spaceId(), silent.name(), List.of(other));
-            try (SpaceClient client = SpaceClient.connect(both, neverIdle)) {
+            try (SpaceClient client = SpaceClient.connect(both, neverIdle, Identity.ANONYMOUS)) {
                 PendingMatch<Marker> blocked = client.take(ANY_JOB, Long.MAX_VALUE);
                 client.census().get();
                 proxy.fallSilent();
@@ -226,7 +227,7 @@ class ReconnectTest {
                 assertThat(blocked.future().get(50, SECONDS)).isPresent();
                 assertThat(entries()).isZero();
             }
-            try (SpaceClient late = SpaceClient.connect(both, neverIdle)) {
+            try (SpaceClient late = SpaceClient.connect(both, neverIdle, Identity.ANONYMOUS)) {
                 late.census().get(50, SECONDS);
             }
         }
@@ -239,6 +240,6 @@ class ReconnectTest {
     /** Connects through the proxy, retrying whenever the connection is cut. */
     private static SpaceClient connect(CuttingProxy proxy, ClientConfig config) {
         return await().ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> SpaceClient.connect(proxy.address(), config), client -> true);
+                .until(() -> SpaceClient.connect(proxy.address(), config, Identity.ANONYMOUS), client -> true);
     }
 }

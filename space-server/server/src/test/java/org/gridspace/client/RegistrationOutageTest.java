@@ -14,6 +14,7 @@ import net.jini.core.lease.UnknownLeaseException;
 import org.gridspace.client.session.ClientConfig;
 import org.gridspace.client.session.EventReceiver;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.MemoryLog;
@@ -80,7 +81,7 @@ class RegistrationOutageTest {
     }
 
     private AcceptedEventRegistration register(SpaceAddress address) throws Exception {
-        client = SpaceClient.connect(address, SOON_OVER);
+        client = SpaceClient.connect(address, SOON_OVER, Identity.ANONYMOUS);
         AcceptedEventRegistration registration = client.registerPacked(
                         EventKind.AVAILABLE,
                         List.of(new PackedTemplate(client.pack(new Marker("job", null)))),

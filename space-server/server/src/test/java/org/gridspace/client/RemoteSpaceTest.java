@@ -28,6 +28,7 @@ import net.jini.core.transaction.UnknownTransactionException;
 import org.gridspace.client.session.ClientConfig;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -273,7 +274,7 @@ class RemoteSpaceTest {
     @Test
     void take_futureGivenUpByTheCaller_comesBackWithTheEndOfTheSession() throws Exception {
         var shortLived = new ClientConfig(1_000, 300, 5_000, 5);
-        SpaceClient client = SpaceClient.connect(server.address(), shortLived);
+        SpaceClient client = SpaceClient.connect(server.address(), shortLived, Identity.ANONYMOUS);
         PendingMatch<Marker> take = client.take(ANY_JOB, Long.MAX_VALUE);
         PendingMatch<Held<Marker>> hold = client.takeHeld(new Marker("other", null), Long.MAX_VALUE, 600_000);
         take.future().cancel(true);

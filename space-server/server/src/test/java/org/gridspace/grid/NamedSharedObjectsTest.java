@@ -15,6 +15,7 @@ import java.util.function.Function;
 import javax.tools.ToolProvider;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClients;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -47,7 +48,7 @@ class NamedSharedObjectsTest {
 
     /** Runs a program as if in a separate process that exits afterwards. */
     private String inAProcess(Function<NamedSharedObjects, String> program) throws IOException {
-        var heaps = new NamedHeapRegistry();
+        var heaps = new NamedHeapRegistry(Identity.ANONYMOUS, null);
         try {
             return program.apply(new NamedSharedObjects(space, heaps));
         } finally {
@@ -94,7 +95,7 @@ class NamedSharedObjectsTest {
     /** The master of a job does this when its tasks use the object. */
     @Test
     void handle_ofAnObjectWithASemaphoreOfTheGrid_readsItBack() throws IOException {
-        var heaps = new NamedHeapRegistry();
+        var heaps = new NamedHeapRegistry(Identity.ANONYMOUS, null);
         try {
             GridSemaphore licences = new NamedSynchronizers(space, heaps).semaphore("licences", 3);
             inAProcess(names -> licences(names, licences));

@@ -72,10 +72,10 @@ public final class GridSpaceDirectory implements SpaceDirectory {
             if (found.isEmpty()) {
                 throw new IOException("the space " + name + " is not registered with a tracker or is not responding");
             }
-            return SpaceClient.connect(found.get().address());
+            return SpaceClient.connect(found.get().address(), discovery.identity());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            throw new IOException("interrupted while looking for the space", e);
         }
     }
 
@@ -96,7 +96,8 @@ public final class GridSpaceDirectory implements SpaceDirectory {
             return leader.isEmpty()
                     ? List.of()
                     : seen(
-                            ReplicaSet.of(at.get().spaceId(), leader.get().address(), limit.longest()),
+                            ReplicaSet.of(
+                                    at.get().spaceId(), leader.get().address(), limit.longest(), discovery.identity()),
                             hosts,
                             disks(members));
         } catch (IOException | PolicyDenied e) { // only hosts and administrators may query hosts

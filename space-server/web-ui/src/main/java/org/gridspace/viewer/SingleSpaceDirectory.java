@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.keys.Identity;
 import org.gridspace.viewer.model.GridWorker;
 import org.gridspace.viewer.model.SpaceDirectory;
 import org.gridspace.viewer.model.SpaceOverview;
@@ -11,6 +12,7 @@ import org.gridspace.viewer.model.SpaceOverview;
 /** Provides a single space with a known address, even before the space is registered with a tracker. Thread-safe. */
 public final class SingleSpaceDirectory implements SpaceDirectory {
     private final SpaceAddress address;
+    private final Identity identity;
     private final SpaceDirectory grid;
 
     /**
@@ -18,7 +20,8 @@ public final class SingleSpaceDirectory implements SpaceDirectory {
      *
      * @param grid provides the hosts and workers; it is closed together with this directory
      */
-    public SingleSpaceDirectory(SpaceAddress address, SpaceDirectory grid) {
+    public SingleSpaceDirectory(SpaceAddress address, Identity identity, SpaceDirectory grid) {
+        this.identity = identity;
         this.address = address;
         this.grid = grid;
     }
@@ -30,7 +33,7 @@ public final class SingleSpaceDirectory implements SpaceDirectory {
 
     @Override
     public SpaceClient connect(String name) throws IOException {
-        return SpaceClient.connect(address);
+        return SpaceClient.connect(address, identity);
     }
 
     @Override

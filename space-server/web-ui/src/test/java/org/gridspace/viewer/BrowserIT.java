@@ -20,11 +20,12 @@ import net.jini.core.transaction.TransactionFactory;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceTransactions;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.grid.HostedGrid;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -115,7 +116,7 @@ class BrowserIT {
         shop.take(new Order(null, "shiped", null), Long.MAX_VALUE);
         shop.take(new Order("hedy", "paid", null), Long.MAX_VALUE);
         shop.read(new Invoice("2027"), Long.MAX_VALUE);
-        console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space, HOSTS, List.of()));
+        console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space, HOSTS, List.of()), Identity.ANONYMOUS);
         browser = browser();
     }
 
@@ -127,7 +128,7 @@ class BrowserIT {
     private static void writeBill(String field, String value) throws Exception {
         var type = new EntryType(List.of(
                 new EntryType.Level("shop.Bill", List.of(new EntryType.Field(field, String.class.getName())))));
-        byte[][] fields = {ValueText.parse("string", value)};
+        byte[][] fields = {FieldValueTextConverter.parse("string", value)};
         shop.writePacked(new PackedEntry(type, PackedFields.pack(fields)), Long.MAX_VALUE)
                 .get(30, TimeUnit.SECONDS);
     }
@@ -240,7 +241,7 @@ class BrowserIT {
         try (SpaceServer busy = SpaceServer.start(
                         new SpaceServerConfig("busy", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
                 SpaceClient client = SpaceClient.connect(busy.address());
-                var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(busy))) {
+                var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(busy), Identity.ANONYMOUS)) {
             browser.get(viewer.uri() + "/#/busy");
             await(".alert", "No request is stuck");
             for (int i = 0; i < 2_100; i++) {
@@ -329,7 +330,7 @@ class BrowserIT {
         SpaceServer first =
                 SpaceServer.start(new SpaceServerConfig("gone", "127.0.0.1", 0, id, ConnectionLimits.standard()));
         int port = first.address().port();
-        try (var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(first))) {
+        try (var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(first), Identity.ANONYMOUS)) {
             try (SpaceClient client = SpaceClient.connect(first.address())) {
                 client.write(new Order("ada", "open", 1), Long.MAX_VALUE).get(30, TimeUnit.SECONDS);
             }

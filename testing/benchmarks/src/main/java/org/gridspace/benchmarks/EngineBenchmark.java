@@ -6,13 +6,13 @@ import java.util.List;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
- * Checks that matching is as fast in a large space as in a small one. Prints a table, and exits with code 1 if a ratio
- * is not below its limit. The arguments are the number of rounds (default 5) and a prefix of the names of the ratios to
- * measure (default: all).
+ * Checks that matching is as fast in a large space as in a small one. Prints a table of ratios between the times under
+ * a heavy and a light load, and exits with code 1 if a ratio is not below its limit. The arguments are the number of
+ * rounds (default 5) and a prefix of the names of the ratios to measure (default: all).
  *
- * <p>The limit applies to calls over the network, because that is what applications observe. The engine accounts for
- * only a few hundred nanoseconds of such a call, and for much less if the space fits into the CPU caches. The ratios
- * for the engine alone are therefore informational.
+ * <p>Only the ratios for calls over the network have a limit, because applications observe the time of those calls. The
+ * engine accounts for only a few hundred nanoseconds of such a call, and for much less if the space fits into the CPU
+ * caches. The ratios for the engine alone are therefore informational.
  */
 public final class EngineBenchmark {
     private static final double LIMIT = 1.5;
@@ -23,11 +23,15 @@ public final class EngineBenchmark {
     private static final List<LoadComparison> ALL = List.of(
             new LoadComparison("KeyedTakeRatio", KeyedTakeOverTheWire.class, "takeAndWriteBack", FEW, MANY, LIMIT),
             new LoadComparison("KeyedMissRatio", KeyedTakeOverTheWire.class, "miss", FEW, MANY, LIMIT),
-            new LoadComparison("EngineKeyedTakeRatio", KeyedTake.class, "takeAndWriteBack", FEW, MANY, NO_LIMIT),
-            new LoadComparison("EngineKeyedMissRatio", KeyedTake.class, "miss", FEW, MANY, NO_LIMIT),
-            new LoadComparison("EngineWaitersRatio", CrowdedMatch.class, "writeToAWaitingTake", 0, 100_000, NO_LIMIT),
-            new LoadComparison("EngineCrowdRatio", CrowdedMatch.class, "writeThatConcernsNobody", 0, 100_000, NO_LIMIT),
-            new LoadComparison("EngineHeldRatio", CrowdedMatch.class, "takeBehindHeld", 0, 10_000, NO_LIMIT));
+            new LoadComparison(
+                    "EngineKeyedTakeRatio", KeyedTakeBenchmark.class, "takeAndWriteBack", FEW, MANY, NO_LIMIT),
+            new LoadComparison("EngineKeyedMissRatio", KeyedTakeBenchmark.class, "miss", FEW, MANY, NO_LIMIT),
+            new LoadComparison(
+                    "EngineWaitersRatio", ContendedMatchBenchmark.class, "writeToAWaitingTake", 0, 100_000, NO_LIMIT),
+            new LoadComparison(
+                    "EngineCrowdRatio", ContendedMatchBenchmark.class, "writeThatConcernsNobody", 0, 100_000, NO_LIMIT),
+            new LoadComparison(
+                    "EngineHeldRatio", ContendedMatchBenchmark.class, "takeBehindHeld", 0, 10_000, NO_LIMIT));
 
     private EngineBenchmark() {}
 

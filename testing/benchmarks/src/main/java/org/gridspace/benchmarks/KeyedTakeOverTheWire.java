@@ -101,7 +101,7 @@ public class KeyedTakeOverTheWire {
 
     private JavaSpace05 space() {
         if (space == null) {
-            throw new IllegalStateException("the server has not been started");
+            throw new IllegalStateException("the benchmark's space server has not been started");
         }
         return space;
     }

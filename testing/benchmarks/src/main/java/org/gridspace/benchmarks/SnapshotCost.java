@@ -22,7 +22,8 @@ import org.gridspace.server.engine.command.Polling;
  * usage of the restored engine.
  *
  * <p>Each entry has a key and a 200-byte payload. The arguments are the number of entries (default 1,000,000), blocked
- * takes (default 100,000) and sessions (default 10,000). Each additional session stores 100 receipts.
+ * takes (default 100,000) and sessions (default 10,000). Each additional session stores the outcomes of 100
+ * unacknowledged requests.
  */
 public final class SnapshotCost {
     private static final int PAYLOAD_BYTES = 200;

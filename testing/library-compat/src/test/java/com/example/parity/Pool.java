@@ -4,12 +4,15 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.StringJoiner;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.gridspace.grid.Grid;
+import org.gridspace.grid.JobOptions;
 import org.gridspace.task.GridCallable;
 
 /**
@@ -22,6 +25,10 @@ public final class Pool implements AutoCloseable {
 
     /** The prefix of a result that is an exception. */
     static final String THROWN = "!";
+
+    /** If set, {@link #library} runs nothing, and passes on the task that returns an object and its description. */
+    public static final ThreadLocal<BiConsumer<Callable<?>, Function<Object, String>>> RETURNED_ONLY =
+            new ThreadLocal<>();
 
     private static final Logger LOG = System.getLogger("parity");
     private static final int LONGEST = 600;
@@ -48,7 +55,11 @@ public final class Pool implements AutoCloseable {
             return new Pool(threads, threads::shutdownNow);
         }
         Grid grid = Grid.connect(uri);
-        return new Pool(grid.executor("parity"), grid);
+        String accepted = System.getProperty("parity.acceptResults", "");
+        JobOptions options = JobOptions.builder()
+                .acceptResults(accepted.isEmpty() ? new String[0] : accepted.split(","))
+                .build();
+        return new Pool(grid.executor("parity", options), grid);
     }
 
     /**
@@ -59,15 +70,22 @@ public final class Pool implements AutoCloseable {
      * @param returned a task that returns a library object to the program
      * @param description describes the contents of the returned object
      */
+    @SuppressWarnings("unchecked") // the description gets what the task has returned
     public static <T> void library(
             GridCallable<?> work,
             GridCallable<?> captured,
             GridCallable<T> returned,
             Function<? super T, ?> description)
             throws Exception {
+        if (RETURNED_ONLY.get() != null) {
+            RETURNED_ONLY.get().accept(returned, result -> text(description.apply((T) result)));
+            return;
+        }
         try (Pool pool = open()) {
-            pool.run("work", work);
-            pool.run("captured", captured);
+            if (System.getProperty("parity.acceptResults") == null) {
+                pool.run("work", work);
+                pool.run("captured", captured);
+            }
             pool.run("returned", returned, description);
         }
     }

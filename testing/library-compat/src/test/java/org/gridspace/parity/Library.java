@@ -3,6 +3,7 @@ package org.gridspace.parity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  */
 record Library(Path source, String name, String use, List<String> coordinates) {
     private static final Path FOLDER = Path.of("src", "test", "libraries");
+    private static final Path ACCEPTED = Path.of("src", "test", "differences", "accept-results.txt");
     private static final Pattern COORDINATES = Pattern.compile("^// (\\S+:\\S+:\\S+)$", Pattern.MULTILINE);
     private static final Pattern SUMMARY = Pattern.compile("^/\\*\\* ([^:]+): (.+)\\. \\*/$", Pattern.MULTILINE);
 
@@ -28,7 +30,7 @@ record Library(Path source, String name, String use, List<String> coordinates) {
         }
     }
 
-    private static Library read(Path source) {
+    static Library read(Path source) {
         try {
             String text = Files.readString(source);
             Matcher summary = SUMMARY.matcher(text);
@@ -54,6 +56,15 @@ record Library(Path source, String name, String use, List<String> coordinates) {
     /** Returns the main class's name without the prefix {@code Use}. */
     String shortName() {
         return mainClass().substring("Use".length());
+    }
+
+    /** Returns the patterns without which an untrusted worker cannot return the library's object; usually none. */
+    List<String> acceptResults() throws IOException {
+        return Files.readAllLines(ACCEPTED).stream()
+                .map(line -> line.split(" "))
+                .filter(words -> words[0].equals(shortName()))
+                .flatMap(words -> Arrays.stream(words).skip(1))
+                .toList();
     }
 
     String version() {

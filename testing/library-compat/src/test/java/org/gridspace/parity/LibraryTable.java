@@ -19,24 +19,35 @@ final class LibraryTable {
         long same = all.stream()
                 .filter(library -> ofLibraries.reasons(library).isEmpty())
                 .count();
-        String libraries =
-                all.stream().map(library -> row(library, ofLibraries)).collect(Collectors.joining());
+        var libraries = new StringBuilder();
+        int withoutOption = 0;
+        for (Library library : all) {
+            libraries.append(row(library, ofLibraries));
+            withoutOption += library.acceptResults().isEmpty() ? 1 : 0;
+        }
         String page = Files.readString(PAGE);
         Files.writeString(
                 PAGE,
                 page.substring(0, page.indexOf(BEGIN) + BEGIN.length())
                         + "\n## Libraries\n\n**" + same + " of " + all.size()
-                        + " libraries behave the same in a task as on a thread pool.**\n\n"
-                        + "| Library | Version | What the test does | Behavior in a task |\n|---|---|---|---|\n"
+                        + " libraries behave the same in a task as on a thread pool.** For " + withoutOption
+                        + " libraries, the program\naccepts the test's result from an untrusted worker without extra job options.\n\n"
+                        + "| Library | Version | What the test does | Behavior in a task | Result from an untrusted worker |\n"
+                        + "|---|---|---|---|---|\n"
                         + libraries
                         + "\n## JDK features that differ\n\n"
                         + "| Test | Start of the result on a grid | Explanation |\n|---|---|---|\n"
                         + ofPrograms.rows());
     }
 
-    private static String row(Library library, Differences differences) {
+    private static String row(Library library, Differences differences) throws IOException {
+        List<String> patterns = library.acceptResults();
+        String untrusted = patterns.isEmpty()
+                ? "Arrives"
+                : patterns.stream().collect(Collectors.joining("\", \"", "Needs `acceptResults(\"", "\")`"));
         List<String> reasons = differences.reasons(library);
         String result = reasons.isEmpty() ? "Same" : String.join("; ", reasons);
-        return "| " + library.name() + " | " + library.version() + " | " + library.use() + " | " + result + " |\n";
+        return "| " + library.name() + " | " + library.version() + " | " + library.use() + " | " + result + " | "
+                + untrusted + " |\n";
     }
 }

@@ -6,6 +6,8 @@ import com.example.parity.Pool;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,6 +103,37 @@ final class Program {
     /** Runs the program on a grid and returns the result of each part. */
     Map<String, String> onGrid(String uri) throws IOException, InterruptedException {
         return answers(List.of("-Dgridspace.uri=" + uri));
+    }
+
+    /**
+     * Runs the program on a grid as the owner whose secret is in {@code home}. Of a library's standard tasks, it runs only the one that returns an object.
+     */
+    Map<String, String> onGridAs(String uri, Path home, List<String> accepted)
+            throws IOException, InterruptedException {
+        return answers(List.of(
+                "-Dgridspace.uri=" + uri,
+                "-Dgridspace.home=" + home,
+                "-Dparity.acceptResults=" + String.join(",", accepted)));
+    }
+
+    /** Returns a loader for the program in this process, which shares only Gridspace and {@link Pool} with the tests. */
+    URLClassLoader loader() throws IOException {
+        List<Path> shared = gridspace();
+        var urls = new ArrayList<URL>();
+        for (Path each : classPath) {
+            if (!shared.contains(each)) {
+                urls.add(each.toUri().toURL());
+            }
+        }
+        return new URLClassLoader(urls.toArray(URL[]::new), new ClassLoader(ClassLoader.getPlatformClassLoader()) {
+            @Override
+            protected Class<?> findClass(String name) throws ClassNotFoundException {
+                if (name.startsWith("org.gridspace.") || name.startsWith(Pool.class.getName())) {
+                    return Class.forName(name);
+                }
+                throw new ClassNotFoundException(name);
+            }
+        });
     }
 
     private Map<String, String> answers(List<String> options) throws IOException, InterruptedException {

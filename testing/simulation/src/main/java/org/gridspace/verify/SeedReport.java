@@ -6,7 +6,7 @@ import org.gridspace.verify.history.History;
 import org.gridspace.verify.simulation.SimulationSettings;
 
 /**
- * The result of simulating and checking one seed.
+ * The result of running and checking the simulation for one random seed.
  *
  * @param seed the seed
  * @param settings the size of the simulation

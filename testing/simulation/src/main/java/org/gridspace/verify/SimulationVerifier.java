@@ -12,24 +12,24 @@ import java.util.function.Predicate;
 import org.gridspace.verify.check.CheckResult;
 import org.gridspace.verify.check.HistoryChecker;
 import org.gridspace.verify.check.Violation;
-import org.gridspace.verify.simulation.MutationHooks;
+import org.gridspace.verify.simulation.DefectInjectionHooks;
 import org.gridspace.verify.simulation.Simulation;
 import org.gridspace.verify.simulation.SimulationSettings;
 
-/** Runs a simulation for each seed and checks the resulting history. Immutable. */
+/** Runs a simulation for each random seed and checks the recorded history of client operations. Immutable. */
 public final class SimulationVerifier {
     private static final int PARALLELISM = 2 + 2 * Runtime.getRuntime().availableProcessors();
 
     private final SimulationSettings settings;
-    private final MutationHooks hooks;
+    private final DefectInjectionHooks hooks;
 
     /** Creates a verifier for the unmodified product, with simulations of the given size. */
     public SimulationVerifier(SimulationSettings settings) {
-        this(settings, MutationHooks.NONE);
+        this(settings, DefectInjectionHooks.NONE);
     }
 
     /** Creates a verifier that injects the given defects into the log, the replicas or the clients. */
-    public SimulationVerifier(SimulationSettings settings, MutationHooks hooks) {
+    public SimulationVerifier(SimulationSettings settings, DefectInjectionHooks hooks) {
         this.settings = settings;
         this.hooks = hooks;
     }
@@ -65,7 +65,7 @@ public final class SimulationVerifier {
                 }
             } while (!running.isEmpty() && onReport.test(running.remove().get()));
         } catch (ExecutionException e) {
-            throw new IllegalStateException("cannot check a seed", e.getCause());
+            throw new IllegalStateException("the simulation of a seed failed with an unexpected error", e.getCause());
         } finally {
             threads.shutdown();
         }

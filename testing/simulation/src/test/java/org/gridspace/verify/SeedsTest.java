@@ -10,10 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.testkit.TestTier;
+import org.gridspace.testkit.RandomizedTestRuns;
 import org.gridspace.verify.report.HistoryPage;
 import org.gridspace.verify.report.HistoryText;
-import org.gridspace.verify.simulation.MutationHooks;
+import org.gridspace.verify.simulation.DefectInjectionHooks;
 import org.gridspace.verify.simulation.SimulationSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -24,7 +24,7 @@ class SeedsTest {
      * The CPU seconds per core to spend on new seeds. Counting CPU time ensures that a busy machine tries as many seeds
      * as an idle one.
      */
-    private static final long SECONDS = Long.getLong("gridspace.verify.seconds", TestTier.runs(45));
+    private static final long SECONDS = Long.getLong("gridspace.verify.seconds", RandomizedTestRuns.runs(45));
 
     private static final SimulationVerifier STANDARD = new SimulationVerifier(SimulationSettings.DEFAULT);
 
@@ -110,7 +110,7 @@ class SeedsTest {
 
     @Test
     void failure_isShownWithAsFewStepsAsItTakes() {
-        var forgetful = new SimulationVerifier(SimulationSettings.DEFAULT, new MutationHooks() {
+        var forgetful = new SimulationVerifier(SimulationSettings.DEFAULT, new DefectInjectionHooks() {
             @Override
             public boolean letsDeposedApply() {
                 return true;

@@ -7,7 +7,7 @@ import org.junit.platform.launcher.TestPlan;
 
 /**
  * Sets the defaults of Awaitility's {@code await()} for all tests. The timeout is long because the machine may be busy,
- * and the poll interval is short because it usually is not.
+ * and the poll interval is short because the machine is usually not busy.
  */
 public final class AwaitilityDefaults implements TestExecutionListener {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

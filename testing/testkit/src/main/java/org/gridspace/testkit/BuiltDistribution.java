@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Locates the jars that the launcher runs and their class archive, which lets test JVMs start faster. Stateless. */
+/**
+ * Locates the jars that the {@code gridspace} launcher runs, and the class data sharing archive that lets test JVMs
+ * start faster. Stateless.
+ */
 public final class BuiltDistribution {
     /**
      * The system property that the test queue sets to indicate that the distribution is built. Under Surefire, a

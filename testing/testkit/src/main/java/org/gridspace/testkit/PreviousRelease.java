@@ -143,7 +143,7 @@ public final class PreviousRelease {
         } catch (InterruptedException e) {
             process.destroy();
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            throw new IOException("interrupted while building the previous release", e);
         }
     }
 

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Prevents the jobs of a test from shipping large libraries that only servers and test tools use. A master ships every
- * entry of {@code java.class.path}, and each new space and worker hashes all of them. This JVM can still load the
- * removed libraries, but a JVM that is started with the reduced class path cannot.
+ * Prevents the jobs of a test from shipping large libraries that only servers and test tools use. A program that
+ * submits a job ships every entry of {@code java.class.path}, and each new space and worker hashes all of them. This
+ * JVM can still load the removed libraries, but a JVM that is started with the reduced class path cannot.
  */
 public final class SmallClassPath implements BeforeAllCallback, AfterAllCallback {
     private static final String PROPERTY = "java.class.path";

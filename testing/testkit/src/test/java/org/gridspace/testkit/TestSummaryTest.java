@@ -30,7 +30,7 @@ class TestSummaryTest {
     static class PassingTest {
         @Test
         void first() {
-            assertThat(TestTier.runs(10)).isEqualTo(Integer.getInteger("expected.runs", 2));
+            assertThat(RandomizedTestRuns.runs(10)).isEqualTo(Integer.getInteger("expected.runs", 2));
         }
 
         @Test

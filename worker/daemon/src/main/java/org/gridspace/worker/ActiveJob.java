@@ -1,15 +1,17 @@
 package org.gridspace.worker;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.ControlEntry;
-import org.gridspace.job.JobEntry;
+import org.gridspace.job.InputEntry;
+import org.gridspace.job.JobSpecEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Holds this worker's state for a job whose tasks it runs from one space. Thread-safe. */
+/** Holds the state that this worker keeps for one job of one space while it runs the job's tasks. Thread-safe. */
 final class ActiveJob {
     private static final int RESULT_LEASES = 5;
     private static final long DEFAULT_LEASE_MILLIS = 60_000;
@@ -21,12 +23,13 @@ final class ActiveJob {
     private final String name;
     private final long resultLeaseMillis;
     private @Nullable CompletableFuture<Boolean> wantsOutput; // guarded by this
+    private volatile Map.@Nullable Entry<String, Map<String, InputEntry>> inputsByHash;
     private volatile boolean over;
     private volatile long taskNanos = -1;
     private volatile long usedAtNanos = System.nanoTime();
 
     ActiveJob(JobDescriptor card) {
-        JobEntry entry = card.entry();
+        JobSpecEntry entry = card.spec();
         this.card = card;
         this.id = card.id();
         this.name = entry.name == null ? id.toString() : entry.name;
@@ -73,6 +76,25 @@ final class ActiveJob {
             wantsOutput = answer;
         }
         return answer;
+    }
+
+    /**
+     * Returns the lookup for a task's inputs. The list of inputs is fetched for the job's first task.
+     *
+     * @param listHash the value of {@link QueuedTaskEntry#inputs}
+     */
+    InputProvider.Lookup inputs(SpaceClient client, @Nullable String listHash)
+            throws CodeCache.CodeUnavailableException, InterruptedException {
+        if (listHash == null) {
+            return card.protocol()::otherInput;
+        }
+        Map.Entry<String, Map<String, InputEntry>> known = inputsByHash;
+        if (known == null || !known.getKey().equals(listHash)) {
+            known = Map.entry(listHash, CodeCache.inputs(client, id, listHash));
+            inputsByHash = known;
+        }
+        Map<String, InputEntry> byName = known.getValue();
+        return name -> CompletableFuture.completedFuture(Optional.ofNullable(byName.get(name)));
     }
 
     void use() {

@@ -1,31 +1,41 @@
 package org.gridspace.worker;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.OwnerSecret;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the live jobs of one space whose tasks this worker runs. Thread-safe. */
+/** Tracks the unfinished jobs in one space for which this worker runs tasks. Thread-safe. */
 final class ActiveJobRegistry {
     private static final long READ_MILLIS = 5_000;
 
     private final SpaceTaskFeed feed;
     private final TaskQueue line;
     private final Consumer<ActiveJob> onOver;
+    private final @Nullable OwnerSecret secret;
+
+    /** The descriptors that are in use here or in the {@link JobWatcher}, so that a job's key is requested only once. */
+    private final Cache<UUID, JobDescriptor> descriptors =
+            Caffeine.newBuilder().executor(Runnable::run).weakValues().build();
+
     private final Map<UUID, ActiveJob> jobs = new ConcurrentHashMap<>();
 
     /** @param onOver called when a job is removed from this registry */
-    ActiveJobRegistry(SpaceTaskFeed feed, TaskQueue line, Consumer<ActiveJob> onOver) {
+    ActiveJobRegistry(SpaceTaskFeed feed, TaskQueue line, @Nullable OwnerSecret secret, Consumer<ActiveJob> onOver) {
         this.feed = feed;
         this.line = line;
+        this.secret = secret;
         this.onOver = onOver;
     }
 
@@ -46,13 +56,18 @@ final class ActiveJobRegistry {
         if (at == null) {
             return Optional.empty();
         }
-        var announced = at.readIfExists(AnnouncementEntry.template(id), 0).future();
         Optional<JobEntry> entry =
                 at.readIfExists(JobEntry.template(id), 0).future().get(READ_MILLIS, TimeUnit.MILLISECONDS);
-        AnnouncementEntry announcement =
-                announced.get(READ_MILLIS, TimeUnit.MILLISECONDS).orElse(null);
-        return entry.map(found -> new JobDescriptor(id, found, announcement))
-                .map(card -> jobs.compute(id, (key, now) -> now == null || now.isOver() ? new ActiveJob(card) : now));
+        if (entry.isEmpty()) {
+            return Optional.empty();
+        }
+        JobDescriptor card = describe(at, id, entry.get()).get(READ_MILLIS, TimeUnit.MILLISECONDS);
+        return Optional.of(jobs.compute(id, (key, now) -> now == null || now.isOver() ? new ActiveJob(card) : now));
+    }
+
+    /** Returns the descriptor of the job with the given entry; see {@link JobDescriptor#of}. */
+    CompletableFuture<JobDescriptor> describe(SpaceClient at, UUID id, JobEntry entry) {
+        return JobDescriptor.of(at, id, entry, secret).thenApply(fresh -> descriptors.get(id, key -> fresh));
     }
 
     /** Checks all jobs: stops the tasks of jobs whose entry no longer exists, and forgets idle jobs. */
@@ -100,5 +115,6 @@ final class ActiveJobRegistry {
     /** Removes all jobs. Called when the connection to the space is lost. */
     void forget() {
         jobs.values().forEach(this::end);
+        descriptors.invalidateAll();
     }
 }

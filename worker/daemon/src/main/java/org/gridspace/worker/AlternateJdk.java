@@ -15,8 +15,9 @@ import org.gridspace.worker.sandbox.SandboxLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JDK on this machine that is newer than the worker's default one and runs the tasks that are compiled for it. Its
- * runtime image is built and its sandbox is opened when the first such task arrives. Thread-safe.
+ * An additional JDK on this machine, newer than the worker's default JDK. It runs the tasks that are compiled for a
+ * newer Java version. Its runtime image is built and its sandbox is opened when the first such task arrives.
+ * Thread-safe.
  */
 final class AlternateJdk implements TaskJdk, AutoCloseable {
     private static final Logger LOG = System.getLogger(AlternateJdk.class.getName());

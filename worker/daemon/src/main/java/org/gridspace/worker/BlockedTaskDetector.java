@@ -10,9 +10,10 @@ import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
 /**
- * Detects whether a running task is blocked waiting for other tasks. A task is blocked if one of its blocking requests
- * has had no reply for 100 ms, no other blocking request was answered in that time, and its process has used almost no
- * CPU time. A task whose other threads are computing is therefore not blocked. Thread-safe, except for {@link #check}.
+ * Detects whether a running task is blocked waiting for other tasks. A task counts as blocked when one of its blocking
+ * requests has had no reply for 100 ms. During that time, none of its other blocking requests may have been answered,
+ * and its process must have used almost no CPU time. A task whose other threads are computing is therefore not blocked.
+ * Thread-safe, except for {@link #check}.
  */
 final class BlockedTaskDetector {
     static final long FIRST_CHECK_NANOS = 100_000_000;

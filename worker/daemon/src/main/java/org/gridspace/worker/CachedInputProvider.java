@@ -25,15 +25,18 @@ final class CachedInputProvider implements InputProvider {
     private final UnaryOperator<Path> seenByChild;
     private final SpaceClient client;
     private final UUID job;
+    private final Lookup lookup;
     private final List<InputCache.Loan> borrowed = new ArrayList<>(); // guarded by this
     private boolean over; // guarded by this
 
     /** @param seenByChild maps a path in the cache to the path that the task sees */
-    CachedInputProvider(InputCache cache, UnaryOperator<Path> seenByChild, SpaceClient client, UUID job) {
+    CachedInputProvider(
+            InputCache cache, UnaryOperator<Path> seenByChild, SpaceClient client, UUID job, Lookup lookup) {
         this.cache = cache;
         this.seenByChild = seenByChild;
         this.client = client;
         this.job = job;
+        this.lookup = lookup;
     }
 
     @Override
@@ -57,9 +60,7 @@ final class CachedInputProvider implements InputProvider {
         BlobReference captured = BlobReference.parse(input);
         return captured != null
                 ? borrow(new InputCache.InputKey("captured", false, captured))
-                : client.readIfExists(InputEntry.template(job, input), 0)
-                        .future()
-                        .thenCompose(found -> borrow(wanted(input, found)));
+                : lookup.find(input).thenCompose(found -> borrow(wanted(input, found)));
     }
 
     private static Reply refusal(PieceRequest.OpenInput request, Throwable failure) {
@@ -74,9 +75,10 @@ final class CachedInputProvider implements InputProvider {
 
     private synchronized CompletableFuture<Path> borrow(InputCache.InputKey wanted) {
         if (over) {
-            return CompletableFuture.failedFuture(new IllegalStateException("the task has ended"));
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("the task that requested the input has ended"));
         }
-        InputCache.Loan loan = cache.borrow(wanted, InputCache.from(client.pieces()));
+        InputCache.Loan loan = cache.borrow(wanted, job, InputCache.from(client.pieces()));
         borrowed.add(loan);
         return loan.path();
     }
@@ -86,7 +88,7 @@ final class CachedInputProvider implements InputProvider {
         InputEntry entry = found.orElseThrow(() -> new IllegalArgumentException("the job has no input with this name"));
         Long length = entry.length;
         if (length == null || entry.root == null) {
-            throw new IllegalArgumentException("the input's entry does not specify where it is stored");
+            throw new IllegalArgumentException("the job's record of this input does not say where its data is stored");
         }
         BlobReference content = new BlobReference(length, ChunkHash.parse(entry.root));
         return new InputCache.InputKey(InputEntry.requireName(name), Boolean.TRUE.equals(entry.folder), content);

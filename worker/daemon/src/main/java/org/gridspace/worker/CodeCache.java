@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.CodeEntry;
+import org.gridspace.job.InputEntry;
+import org.gridspace.job.InputList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +76,16 @@ final class CodeCache {
             throw new CodeUnavailableException("timed out fetching jar " + sha256, e);
         } catch (ExecutionException | RuntimeException e) {
             throw new CodeUnavailableException("cannot fetch jar " + sha256 + ": " + e, e);
+        }
+    }
+
+    /** Fetches and verifies a job's list of inputs, which is stored in the same way as a jar. */
+    static Map<String, InputEntry> inputs(SpaceClient client, UUID job, String sha256)
+            throws CodeUnavailableException, InterruptedException {
+        try {
+            return InputList.decode(fetch(client, job, sha256));
+        } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
+            throw new CodeUnavailableException("cannot fetch the job's list of inputs: " + e, e);
         }
     }
 

@@ -8,9 +8,9 @@ import org.gridspace.worker.share.UsageLedger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each free slot to the job that is next under fair sharing. The scheduler is active only while tasks are
- * available and there are either several jobs or a job whose master assigns its tasks. Otherwise the {@link SpaceTaskFeed}s
- * take tasks in arrival order. Thread-safe.
+ * Chooses which job gets each free task slot of a worker, so that every job owner gets a fair share of the worker's
+ * time. The scheduler is active only while tasks are available from a {@link JobTaskSource}. Otherwise the
+ * {@link SpaceTaskFeed}s take tasks in arrival order. Thread-safe.
  */
 final class FairShareScheduler {
     private static final int MAX_PENDING_TAKES = 16;
@@ -18,7 +18,7 @@ final class FairShareScheduler {
     private final TaskQueue line;
     private final UsageLedger ledger;
     private final Runnable refill;
-    private final Set<JobTaskSource<?>> ready = ConcurrentHashMap.newKeySet();
+    private final Set<JobTaskSource> ready = ConcurrentHashMap.newKeySet();
     private final AtomicInteger jobs = new AtomicInteger();
     private int pendingTakes; // guarded by this
 
@@ -42,11 +42,11 @@ final class FairShareScheduler {
         return !ready.isEmpty();
     }
 
-    void add(JobTaskSource<?> source) {
+    void add(JobTaskSource source) {
         ready.add(source);
     }
 
-    void remove(JobTaskSource<?> source) {
+    void remove(JobTaskSource source) {
         ready.remove(source);
     }
 
@@ -57,7 +57,7 @@ final class FairShareScheduler {
     /** Starts one take for each task that there is capacity for. */
     void pick() {
         while (hasChoice()) {
-            JobTaskSource<?> source = next();
+            JobTaskSource source = next();
             if (source == null) {
                 return;
             }
@@ -73,14 +73,14 @@ final class FairShareScheduler {
         }
     }
 
-    private synchronized @Nullable JobTaskSource<?> next() {
+    private synchronized @Nullable JobTaskSource next() {
         if (pendingTakes >= Math.min(MAX_PENDING_TAKES, line.freeCapacity())) {
             return null;
         }
         long now = System.currentTimeMillis();
-        JobTaskSource<?> best = null;
+        JobTaskSource best = null;
         SchedulingRank first = null;
-        for (JobTaskSource<?> each : ready) {
+        for (JobTaskSource each : ready) {
             SchedulingRank rank =
                     ledger.rank(each.job().owner(), each.job().id(), each.job().priority(), now);
             if (first == null || rank.compareTo(first) < 0) {

@@ -4,18 +4,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.gridspace.client.Query;
-import org.gridspace.client.SpaceAddress;
+import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobNeeds;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.Owner;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
 import org.gridspace.worker.sandbox.Sandbox;
@@ -43,7 +40,7 @@ public final class InProcessWorker implements AutoCloseable {
      * @param runners creates a runner for each task
      */
     public static InProcessWorker start(
-            String name, SpaceAddress space, int slots, Function<TaskEntry, TaskRunner> runners) {
+            String name, RemoteSpace space, int slots, Function<QueuedTaskEntry, TaskRunner> runners) {
         // No prefetching: a task that is cancelled before its turn must not touch the program's static fields.
         TaskQueue line = WorkerCore.line(slots, slots + WorkerCore.MAX_EXTRA_TASKS, false);
         Map<String, String> has = Map.of(
@@ -52,19 +49,19 @@ public final class InProcessWorker implements AutoCloseable {
                 JobNeeds.MEMORY,
                 "0",
                 Owner.ATTRIBUTE,
-                Owner.here(name).told());
+                Owner.of(null, name).told());
         var worker = new WorkerCore.Identity(
                 name, has, TaskLeasePolicy.of(TASK_LEASE.toMillis()), new UsageLedger(Map.of()));
         var core = new WorkerCore(worker, line, new InProcessRunners(runners), WorkerCore.newBlockingExecutor());
         core.begin();
-        core.serve(List.of(space), new CurrentJdk(TaskAdmissionPolicy.ofAll()), List.of());
+        core.serve(List.of(space), List.of(new CurrentJdk(TaskAdmissionPolicy.ofAll())));
         return new InProcessWorker(core);
     }
 
-    private record InProcessRunners(Function<TaskEntry, TaskRunner> runners) implements TaskRunnerProvider {
+    private record InProcessRunners(Function<QueuedTaskEntry, TaskRunner> runners) implements TaskRunnerProvider {
         @Override
         public Loan borrow(LeasedTask task, SpaceClient client, ActiveJob job) {
-            TaskEntry entry = task.entry();
+            QueuedTaskEntry entry = task.entry();
             if (entry.number != null) { // cancellable from the start, as in a thread pool
                 task.watchedBy(client.read(ControlEntry.cancelTask(job.id(), entry.number), Long.MAX_VALUE));
             }
@@ -72,8 +69,8 @@ public final class InProcessWorker implements AutoCloseable {
         }
 
         @Override
-        public InputProvider inputs(SpaceClient client, UUID job) {
-            return new LocalInputProvider(client, job);
+        public InputProvider inputs(SpaceClient client, UUID job, InputProvider.Lookup lookup) {
+            return new LocalInputProvider(lookup);
         }
 
         @Override
@@ -83,7 +80,7 @@ public final class InProcessWorker implements AutoCloseable {
     }
 
     /**
-     * The program's own JVM. It can run any class that the program has loaded, so tasks do not specify a Java version.
+     * The program's own JVM. It can run any class that the program has loaded, so tasks name the oldest Java version.
      */
     private record CurrentJdk(TaskAdmissionPolicy admission) implements TaskJdk {
         @Override
@@ -93,22 +90,12 @@ public final class InProcessWorker implements AutoCloseable {
 
         @Override
         public int from() {
-            return LaterTaskEntry.USUAL;
+            return QueuedTaskEntry.OLDEST_JAVA;
         }
 
         @Override
         public boolean isUsable() {
             return true;
-        }
-
-        @Override
-        public Optional<Query<LaterTaskEntry>> query() {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<Query<LaterTaskEntry>> previousReleaseQuery() {
-            return Optional.empty();
         }
 
         @Override

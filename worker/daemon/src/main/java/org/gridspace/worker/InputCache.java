@@ -7,26 +7,35 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.HashMap;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.gridspace.client.piece.BlobInputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.FolderArchiver;
+import org.gridspace.client.piece.FolderArchiver.FileQuota;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.disk.Os;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.worker.sandbox.DirectoryTreeDeleter;
+import org.gridspace.worker.sandbox.Sandbox;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches job inputs as files on this worker's disk. Each input is fetched once, however many tasks need it, and is kept
- * until its disk space is needed for another input. Inputs use at most half of the available disk space, and an input
- * that is in use is never evicted.
+ * until its disk space is needed for another input. An input that is in use is never evicted. Every file and directory
+ * is charged to the {@link InputQuota} before it is created. An input whose files another program has deleted is
+ * fetched again.
  *
  * <p>A task is told the path of each input that it may read. The cache directory cannot be listed and the paths cannot
  * be guessed. Thread-safe.
@@ -36,18 +45,35 @@ final class InputCache {
     private static final SecureRandom RANDOM = new SecureRandom();
     /** Maximum number of concurrent fetches. Each one buffers a few chunks of 7 MiB in this process's memory. */
     private static final int MAX_CONCURRENT_FETCHES = 4;
-    /** Disk space that an empty file or directory is assumed to occupy. */
-    private static final long MIN_FILE_BYTES = 4096;
 
-    private final Path folder;
-    private final LongSupplier freeBytes;
-    private final Executor threads;
+    private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(10);
+
+    /** The timeout of a fetch grows by one second for this many bytes that the worker has yet to fetch. */
+    private static final long SLOWEST_BYTES_PER_SECOND = 256 << 10;
+
+    /** The files of a directory are counted again after this time per file, which keeps the cost near one percent. */
+    private static final long RECOUNT_NANOS_PER_FILE = 1_000_000;
+
+    private final InputDisk disk;
+    private final Duration timeout;
+    private final Executor preparations;
     private final Executor fetches;
-    /** The cached inputs, least recently used first. Guarded by this. */
+    /** The cached inputs, least recently used first. Guarded by this, as are all fields below. */
     private final Map<InputKey, CachedInput> all = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Total size of the inputs that are being deleted. */
-    private long evictingBytes; // guarded by this
+    private final InputQuota quota = new InputQuota();
+
+    /** The usage of the inputs that have been fetched completely and have not been deleted yet. */
+    private DiskUsage stored = DiskUsage.NONE;
+
+    /** The sum of all reservations so far. Only differences are used, so it may overflow. */
+    private DiskUsage reserved = DiskUsage.NONE;
+
+    /** The part of {@link #reserved} whose files have been deleted. */
+    private DiskUsage deleted = DiskUsage.NONE;
+
+    /** The total length of the inputs that are being fetched or wait for their turn. */
+    private long pendingBytes;
 
     /**
      * Identifies an input.
@@ -65,16 +91,20 @@ final class InputCache {
     /** Supplies the content of inputs. */
     @FunctionalInterface
     interface InputSource {
-        /** Copies the input to the given path, which does not exist yet. */
-        void copy(InputKey wanted, Path file) throws IOException;
+        /**
+         * Copies the input to the given path, which does not exist yet.
+         *
+         * @param quota must be asked before each file or directory is created below that path
+         */
+        void copy(InputKey wanted, Path file, FileQuota quota) throws IOException;
     }
 
     /** Returns a source that reads from the disks of a space's hosts. */
     static InputSource from(Pieces pieces) {
-        return (wanted, file) -> {
+        return (wanted, file, quota) -> {
             try (BlobInputStream in = pieces.read(wanted.content())) {
                 if (wanted.isFolder()) {
-                    FolderArchiver.read(in, file, wanted.content().length());
+                    FolderArchiver.read(in, file, wanted.content().length(), quota);
                 } else {
                     Files.copy(in, file);
                 }
@@ -86,7 +116,7 @@ final class InputCache {
     interface Loan {
         /**
          * Returns a future for the input's path. The future fails with an {@code IOException} if the input cannot be
-         * fetched.
+         * fetched, does not fit or does not arrive in time.
          */
         CompletableFuture<Path> path();
 
@@ -94,17 +124,23 @@ final class InputCache {
         void end();
     }
 
-    /** One cached input. Its user count and size are guarded by the cache. */
+    /** One cached input. Its mutable fields are guarded by the cache. */
     private final class CachedInput implements Loan {
-        private final Path place;
-        private final CompletableFuture<Path> ready = new CompletableFuture<>();
-        private int users;
-        private long bytes;
+        private final InputKey key;
+        /** The job that is charged for the input, which is the first that asked for it. */
+        private final UUID job;
 
-        /** @param bytes the declared size of the input */
-        CachedInput(Path place, long bytes) {
-            this.place = place;
-            this.bytes = bytes;
+        private volatile CompletableFuture<Path> ready = new CompletableFuture<>();
+        private volatile @Nullable Path place;
+        private int users = 1;
+        private DiskUsage usage = DiskUsage.NONE;
+        private boolean isStored;
+        private long countedAtNanos;
+        private @Nullable Thread fetcher;
+
+        CachedInput(InputKey key, UUID job) {
+            this.key = key;
+            this.job = job;
         }
 
         /** Returns whether the input may be evicted. */
@@ -128,110 +164,217 @@ final class InputCache {
     /**
      * Creates an empty cache.
      *
-     * @param folder an existing directory that only this cache uses
-     * @param freeBytes supplies the free space on the directory's disk
+     * @param disk provides a directory that only this cache uses
+     * @param timeout how long the fetch of a small input may take
      * @param threads an executor for blocking work
      */
-    InputCache(Path folder, LongSupplier freeBytes, Executor threads) {
-        this.folder = folder;
-        this.freeBytes = freeBytes;
-        this.threads = threads;
+    InputCache(InputDisk disk, Duration timeout, Executor threads) {
+        this.disk = disk;
+        this.timeout = timeout;
+        this.preparations = new LimitedConcurrencyExecutor(MAX_CONCURRENT_FETCHES, threads);
         this.fetches = new LimitedConcurrencyExecutor(MAX_CONCURRENT_FETCHES, threads);
     }
 
     /** Creates a cache in a sandbox's input directory. */
-    static InputCache in(Path folder, Executor threads) {
-        return new InputCache(folder, () -> usableBytes(folder), threads);
+    static InputCache in(Sandbox sandbox, Executor threads) {
+        return new InputCache(new InputDisk.OfSandbox(sandbox), FETCH_TIMEOUT, threads);
     }
 
     /** Returns the total size of the cached inputs that have the given hexadecimal root hashes. */
-    synchronized long bytesOf(Set<String> roots) {
+    synchronized long bytesOf(Set<String> fingerprints) {
         return all.keySet().stream()
                 .map(InputKey::content)
-                .filter(content -> roots.contains(content.root().toString()))
+                .filter(content -> fingerprints.contains(
+                        JobSpecEntry.fingerprint(content.root().toString())))
                 .mapToLong(BlobReference::length)
                 .sum();
-    }
-
-    private static long usableBytes(Path folder) {
-        try {
-            return Os.usableBytes(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /**
      * Fetches an input if necessary and keeps it until the loan ends.
      *
+     * @param job the job that needs the input
      * @param from the source to fetch from
      */
-    Loan borrow(InputKey wanted, InputSource from) {
-        Map<Path, Long> leaving = new HashMap<>();
-        CachedInput fresh;
+    Loan borrow(InputKey wanted, UUID job, InputSource from) {
+        CachedInput input;
+        Step next;
         synchronized (this) {
             CachedInput known = all.get(wanted);
-            if (known != null) {
+            if (known == null) {
+                input = new CachedInput(wanted, job);
+                all.put(wanted, input);
+                next = () -> reserveAndFetch(input, from);
+            } else {
                 known.users++;
-                return known;
+                if (!needsCheck(known)) {
+                    return known;
+                }
+                input = known;
+                input.ready = new CompletableFuture<>();
+                next = () -> checkOrFetch(input, from);
             }
-            long bytes = wanted.content().length();
-            fresh = new CachedInput(
-                    folder.resolve(Long.toUnsignedString(RANDOM.nextLong(), Character.MAX_RADIX)), bytes);
-            fresh.users++;
-            if (!makeRoom(bytes, leaving)) {
-                fresh.ready.completeExceptionally(new IOException("not enough disk space on the worker for an input of "
-                        + (bytes >> 20) + " MiB: inputs may use at most half of the available disk space"));
-                return fresh;
-            }
-            all.put(wanted, fresh);
         }
-        orFail(
-                wanted,
-                fresh,
-                () -> threads.execute(() -> orFail(wanted, fresh, () -> {
-                    leaving.forEach(this::remove);
-                    fetches.execute(() -> orFail(wanted, fresh, () -> fetch(wanted, fresh, from)));
-                })));
-        return fresh;
+        orFail(input, () -> preparations.execute(() -> orFail(input, next)));
+        return input;
+    }
+
+    private static boolean needsCheck(CachedInput input) {
+        if (!input.ready.isDone()) {
+            return false;
+        }
+        boolean isCountDue = input.key.isFolder()
+                && System.nanoTime() - input.countedAtNanos > input.usage.files() * RECOUNT_NANOS_PER_FILE;
+        return isCountDue || !Files.exists(input.ready.join());
+    }
+
+    /** Lends an input if it still has all its files, and otherwise fetches it again to the same place. */
+    private void checkOrFetch(CachedInput input, InputSource from) throws IOException {
+        Path place = placeOf(input);
+        long found = countFiles(place);
+        boolean isIntact;
+        synchronized (this) {
+            input.countedAtNanos = System.nanoTime();
+            isIntact = found >= input.usage.files();
+        }
+        if (isIntact) {
+            input.ready.complete(place.resolve(input.key.name()));
+            return;
+        }
+        LOG.log(Level.DEBUG, "Files of the cached input " + input.key.name() + " were deleted; fetching it again");
+        discard(input);
+        reserveAndFetch(input, from);
+    }
+
+    private static long countFiles(Path place) {
+        try (Stream<Path> files = Files.walk(place)) {
+            return files.count();
+        } catch (IOException | UncheckedIOException e) {
+            return 0;
+        }
+    }
+
+    private Path placeOf(CachedInput input) throws IOException {
+        Path place = input.place;
+        if (place == null) {
+            place = disk.folder().resolve(Long.toUnsignedString(RANDOM.nextLong(), Character.MAX_RADIX));
+            input.place = place;
+        }
+        return place;
+    }
+
+    private void reserveAndFetch(CachedInput input, InputSource from) throws IOException {
+        disk.folder();
+        DiskUsage storedBefore;
+        DiskUsage deletedBefore;
+        synchronized (this) { // other inputs may be stored or deleted while the disk is measured
+            storedBefore = stored;
+            deletedBefore = deleted;
+        }
+        long freeBytes = disk.freeBytes();
+        long freeFiles = disk.freeFiles();
+        synchronized (this) {
+            quota.measure(
+                    freeBytes,
+                    freeFiles,
+                    storedBefore.minus(deleted.minus(deletedBefore)),
+                    reserved.minus(deletedBefore));
+        }
+        reserve(input, DiskUsage.ofInput(input.key.content().length()));
+        limitTime(input);
+        fetches.execute(() -> orFail(input, () -> fetch(input, from)));
+    }
+
+    /** Charges more usage to an input, after deleting other inputs if that is necessary. */
+    private void reserve(CachedInput input, DiskUsage more) throws IOException {
+        List<CachedInput> leaving;
+        synchronized (this) {
+            requireWanted(input);
+            leaving = selectForEviction(input.job, more);
+            for (CachedInput each : leaving) {
+                all.remove(each.key);
+                quota.release(each.job, each.usage);
+            }
+            quota.charge(input.job, more);
+            reserved = reserved.plus(more);
+            input.usage = input.usage.plus(more);
+        }
+        for (CachedInput each : leaving) {
+            delete(each.place);
+            synchronized (this) {
+                stored = stored.minus(each.usage);
+                deleted = deleted.plus(each.usage);
+            }
+        }
+    }
+
+    /** Stops the work on an input for which no task waits any longer. */
+    private synchronized void requireWanted(CachedInput input) throws IOException {
+        if (input.users == 0 || input.ready.isDone()) {
+            all.remove(input.key, input);
+            throw new IOException(
+                    "the download of the input was stopped, because no task waits for the input any longer");
+        }
     }
 
     /**
-     * Selects unused inputs for eviction, least recently used first, until the new input fits. Evicts nothing if it
-     * cannot be made to fit. Sizes are untrusted, so the arithmetic must not overflow.
+     * Selects unused inputs, least recently used first, whose eviction makes room for more usage by a job.
+     *
+     * @throws IOException if there is no such selection
      */
-    private boolean makeRoom(long more, Map<Path, Long> leaving) {
-        long kept = 0;
-        long unused = 0;
-        long onDisk = evictingBytes;
-        for (Map.Entry<InputKey, CachedInput> each : all.entrySet()) {
-            long bytes = each.getValue().bytes;
-            kept += each.getValue().isUnused() ? 0 : bytes;
-            unused += each.getValue().isUnused() ? bytes : 0;
-            onDisk += each.getValue().ready.isDone() ? bytes : 0;
-        }
-        long room = freeBytes.getAsLong() / 2 + onDisk / 2 - kept;
-        if (more > room) {
-            return false;
-        }
-        Iterator<Map.Entry<InputKey, CachedInput>> oldest = all.entrySet().iterator();
-        while (more > room - unused && oldest.hasNext()) {
-            Map.Entry<InputKey, CachedInput> next = oldest.next();
-            if (next.getValue().isUnused()) {
-                long bytes = next.getValue().bytes;
-                unused -= bytes;
-                evictingBytes += bytes;
-                leaving.put(next.getValue().place, bytes);
-                oldest.remove();
+    private List<CachedInput> selectForEviction(UUID job, DiskUsage more) throws IOException {
+        List<CachedInput> leaving = new ArrayList<>();
+        DiskUsage change = more;
+        DiskUsage jobChange = more;
+        for (Iterator<CachedInput> oldest = all.values().iterator(); ; ) {
+            String ofAll = quota.refusal(change);
+            String ofJob = quota.refusal(job, jobChange);
+            if (ofAll == null && ofJob == null) {
+                return leaving;
+            }
+            if (!oldest.hasNext()) {
+                throw new IOException("not enough disk space on the worker: " + (ofAll == null ? ofJob : ofAll));
+            }
+            CachedInput next = oldest.next();
+            boolean isOwn = next.job.equals(job);
+            if (next.isUnused() && (ofAll != null || isOwn)) {
+                leaving.add(next);
+                change = change.minus(next.usage);
+                jobChange = isOwn ? jobChange.minus(next.usage) : jobChange;
             }
         }
-        return true;
     }
 
-    private void remove(Path place, long bytes) {
-        delete(place);
+    private void limitTime(CachedInput input) {
+        long length = input.key.content().length();
+        Duration limit;
         synchronized (this) {
-            evictingBytes -= bytes;
+            pendingBytes += length;
+            limit = timeout.plusSeconds(pendingBytes / SLOWEST_BYTES_PER_SECOND);
+        }
+        input.ready.copy().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).whenComplete((path, failure) -> {
+            synchronized (this) {
+                pendingBytes -= length;
+            }
+            if (failure instanceof TimeoutException) { // a failed fetch arrives as a CompletionException
+                abort(input, new IOException("the input did not arrive within " + limit.toSeconds() + " s"));
+            }
+        });
+    }
+
+    /** Fails the loans of an input and interrupts its fetch, which then deletes the files. */
+    private void abort(CachedInput input, IOException reason) {
+        synchronized (this) {
+            if (input.isStored) {
+                return;
+            }
+            all.remove(input.key, input);
+        }
+        input.ready.completeExceptionally(reason);
+        synchronized (this) {
+            if (input.fetcher != null) {
+                input.fetcher.interrupt();
+            }
         }
     }
 
@@ -240,51 +383,77 @@ final class InputCache {
     }
 
     /** Runs one step of fetching an input. Any failure is passed on to the callers that are waiting for the input. */
-    private void orFail(InputKey wanted, CachedInput cached, Step step) {
+    private void orFail(CachedInput input, Step step) {
         try {
             step.run();
         } catch (Throwable e) { // catch everything, or the waiting callers would hang
             synchronized (this) {
-                all.remove(wanted, cached);
+                all.remove(input.key, input);
             }
             try {
-                delete(cached.place);
+                discard(input);
             } finally {
-                cached.ready.completeExceptionally(e);
+                input.ready.completeExceptionally(e);
             }
         }
     }
 
-    private void fetch(InputKey wanted, CachedInput cached, InputSource from) throws IOException {
-        long start = System.nanoTime();
-        Path file = fetch(wanted, cached.place, from);
-        long others = makeAllReadable(file) - 1;
+    /** Deletes the files of an input and releases its usage. */
+    private void discard(CachedInput input) {
+        delete(input.place);
         synchronized (this) {
-            cached.bytes += others * MIN_FILE_BYTES;
+            quota.release(input.job, input.usage);
+            stored = input.isStored ? stored.minus(input.usage) : stored;
+            deleted = deleted.plus(input.usage);
+            input.usage = DiskUsage.NONE;
+            input.isStored = false;
         }
+    }
+
+    private void fetch(CachedInput input, InputSource from) throws IOException {
+        long start = System.nanoTime();
+        InputKey wanted = input.key;
+        Path place = placeOf(input);
+        Path file = place.resolve(wanted.name());
+        synchronized (this) {
+            requireWanted(input);
+            input.fetcher = Thread.currentThread();
+        }
+        try {
+            makeReadable(Files.createDirectory(place));
+            from.copy(wanted, file, () -> reserve(input, DiskUsage.FILE));
+            makeAllReadable(file);
+        } finally {
+            synchronized (this) {
+                input.fetcher = null;
+            }
+            if (input.ready.isDone()) {
+                Thread.interrupted(); // the interrupt of abort() must not reach the thread's next fetch
+            }
+        }
+        store(input);
         LOG.log(
                 wanted.isProgram() ? Level.DEBUG : Level.INFO,
                 "Fetched input " + wanted.name() + " of " + wanted.content().length() + " bytes in "
                         + ((System.nanoTime() - start) / 1_000_000) + " ms");
-        cached.ready.complete(file);
+        input.ready.complete(file);
     }
 
-    private static Path fetch(InputKey wanted, Path place, InputSource from) throws IOException {
-        makeReadable(Files.createDirectory(place));
-        Path file = place.resolve(wanted.name());
-        from.copy(wanted, file);
-        return file;
+    private synchronized void store(CachedInput input) throws IOException {
+        if (!input.equals(all.get(input.key))) {
+            throw new IOException("the download of the input finished after the worker had given up waiting for it");
+        }
+        input.isStored = true;
+        input.countedAtNanos = System.nanoTime();
+        stored = stored.plus(input.usage);
     }
 
-    /** Makes a file tree readable and returns the number of files and directories in it. */
-    private static long makeAllReadable(Path file) throws IOException {
-        long count = 0;
+    private static void makeAllReadable(Path file) throws IOException {
         try (Stream<Path> files = Files.walk(file)) {
-            for (Iterator<Path> each = files.iterator(); each.hasNext(); count++) {
+            for (Iterator<Path> each = files.iterator(); each.hasNext(); ) {
                 makeReadable(each.next());
             }
         }
-        return count;
     }
 
     /** Grants read access to all users, because sandbox processes may run under other user IDs. */
@@ -293,9 +462,11 @@ final class InputCache {
         Os.setMode(path, rights);
     }
 
-    private static void delete(Path place) {
+    private static void delete(@Nullable Path place) {
         try {
-            DirectoryTreeDeleter.delete(place);
+            if (place != null) {
+                DirectoryTreeDeleter.delete(place);
+            }
         } catch (IOException e) {
             LOG.log(Level.WARNING, "Cannot delete an unused input from the disk: " + e.toString());
         }

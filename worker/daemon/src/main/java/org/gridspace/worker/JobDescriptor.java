@@ -2,38 +2,49 @@ package org.gridspace.worker;
 
 import java.util.Objects;
 import java.util.UUID;
-import org.gridspace.job.AnnouncementEntry;
+import java.util.concurrent.CompletableFuture;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobNeeds;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
+import org.gridspace.job.OwnerSecret;
+import org.gridspace.worker.legacy.LegacyProtocol;
+import org.gridspace.worker.protocol.CurrentProtocol;
+import org.gridspace.worker.protocol.JobProtocol;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a job, based on its job entry and its announcement. Thread-safe. */
+/** A worker's description of a job: its ID, its requirements and the protocol that its master uses. Thread-safe. */
 final class JobDescriptor {
     private final UUID id;
-    private final JobEntry entry;
-    private final AnnouncementEntry announcement;
+    private final JobProtocol protocol;
     private final @Nullable JobNeeds needs;
-    private volatile @Nullable Owner owner;
 
-    /** @param announcement the job's announcement, or null if its master does not write one */
-    JobDescriptor(UUID id, JobEntry entry, @Nullable AnnouncementEntry announcement) {
+    JobDescriptor(UUID id, JobProtocol protocol) {
         this.id = id;
-        this.entry = entry;
-        this.announcement = announcement == null ? new AnnouncementEntry() : announcement;
-        this.needs = this.announcement.needs().orElse(null);
+        this.protocol = protocol;
+        this.needs = protocol.spec().needs().orElse(null);
+    }
+
+    /** Describes the job with the given entry. The future fails if this worker may not read all that it needs. */
+    static CompletableFuture<JobDescriptor> of(
+            SpaceClient client, UUID id, JobEntry entry, @Nullable OwnerSecret secret) {
+        return entry instanceof JobSpecEntry spec
+                ? CompletableFuture.completedFuture(
+                        new JobDescriptor(id, new CurrentProtocol(client, id, spec, secret)))
+                : LegacyProtocol.open(client, id, entry, secret).thenApply(protocol -> new JobDescriptor(id, protocol));
     }
 
     UUID id() {
         return id;
     }
 
-    JobEntry entry() {
-        return entry;
+    JobProtocol protocol() {
+        return protocol;
     }
 
-    AnnouncementEntry announcement() {
-        return announcement;
+    JobSpecEntry spec() {
+        return protocol.spec();
     }
 
     /** Returns the job's requirements, or null unless its master assigns tasks to specific workers. */
@@ -46,19 +57,16 @@ final class JobDescriptor {
         return needs != null && needs.quorum() > 1;
     }
 
+    boolean isForTrustedWorkersOnly() {
+        return Boolean.TRUE.equals(spec().trustedWorkersOnly);
+    }
+
     int priority() {
-        return announcement.priority == null ? 0 : announcement.priority;
+        return Objects.requireNonNullElse(spec().priority, 0);
     }
 
     /** Returns the job's owner. The first call may verify a signature. */
     Owner owner() {
-        Owner known = owner;
-        if (known == null) {
-            var claimed =
-                    new Owner(String.valueOf(entry.owner), Objects.requireNonNullElse(announcement.user, "somebody"));
-            known = Owner.behind(AnnouncementEntry.words(entry), announcement.attestation, claimed);
-            owner = known;
-        }
-        return known;
+        return protocol.owner();
     }
 }

@@ -21,9 +21,10 @@ import org.apache.commons.pool2.impl.DefaultPooledObject;
 import org.apache.commons.pool2.impl.GenericKeyedObjectPool;
 import org.apache.commons.pool2.impl.GenericKeyedObjectPoolConfig;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.JobKey;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
+import org.gridspace.worker.protocol.JobProtocol;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxProcess;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
@@ -33,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * Pools sandbox processes that are bound to jobs, and keeps them while their jobs are active. Each process has loaded
  * one jar and runs only tasks of its job that use that jar.
  *
- * <p>If memory allows, the pool holds a few more processes than there may be running tasks, so that jobs whose tasks
- * alternate do not evict each other's processes on every task. The processes that have been idle longest are evicted
- * first. Thread-safe.
+ * <p>If memory allows, the pool holds a few more processes than the maximum number of running tasks, so that jobs whose
+ * tasks alternate do not evict each other's processes on every task. The processes that have been idle longest are
+ * evicted first. Thread-safe.
  */
 final class JobProcessPool implements TaskRunnerProvider {
     /** Number of sandbox processes allowed in addition to the number of tasks that may run, if memory allows. */
@@ -44,6 +45,7 @@ final class JobProcessPool implements TaskRunnerProvider {
     private static final Logger LOG = System.getLogger(JobProcessPool.class.getName());
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BORROW_TIMEOUT = Duration.ofMillis(100);
+    private static final long FILE_CHECK_PAUSE_NANOS = 5_000_000;
 
     private final Sandbox usual;
     private final IntSupplier places;
@@ -63,14 +65,17 @@ final class JobProcessPool implements TaskRunnerProvider {
     /**
      * The pool key: the properties that all tasks of one sandbox process share.
      *
-     * @param owner the secret of this worker's user if that user wrote the tasks, otherwise null
+     * @param isUnprovenSubtask whether another worker may have forged the tasks, which therefore must not be able to
+     *     influence the tasks that the master has written
      */
     private record Binding(
-            ActiveJob job,
-            String code,
-            SpaceClient client,
-            TaskJdk java,
-            @Nullable OwnerSecret owner) {}
+            ActiveJob job, String code, SpaceClient client, TaskJdk java, TaskTrust trust, boolean isUnprovenSubtask) {
+        /** Returns the job's key if the tasks are trusted, otherwise null. */
+        @Nullable
+        JobKey key() {
+            return trust.key();
+        }
+    }
 
     /** A sandbox process and the class path files that it reads. */
     private final class JobProcess {
@@ -80,11 +85,22 @@ final class JobProcessPool implements TaskRunnerProvider {
         private volatile boolean isUsed;
 
         private long meteredNanos; // guarded by this
+        private long nextFileCheckNanos = System.nanoTime(); // guarded by this
 
         JobProcess(ActiveJob job, SandboxProcess sandboxProcess, ProgramClassPathFiles program) {
             this.job = job;
             this.sandboxProcess = sandboxProcess;
             this.program = program;
+        }
+
+        /** Returns false if another program has deleted the files that the process reads. Most calls skip the check. */
+        synchronized boolean hasFiles() {
+            long now = System.nanoTime();
+            if (nextFileCheckNanos - now > 0) {
+                return true;
+            }
+            nextFileCheckNanos = now + FILE_CHECK_PAUSE_NANOS;
+            return sandboxProcess.seesInputs() && program.exist();
         }
 
         /**
@@ -110,7 +126,7 @@ final class JobProcessPool implements TaskRunnerProvider {
     JobProcessPool(Sandbox usual, IntSupplier places, Executor threads) {
         this.usual = usual;
         this.places = places;
-        this.inputs = InputCache.in(usual.inputs(), threads);
+        this.inputs = InputCache.in(usual, threads);
         var config = new GenericKeyedObjectPoolConfig<JobProcess>();
         config.setMaxTotalPerKey(-1); // the sandbox enforces the limit, so borrowers never wait here
         config.setMaxIdlePerKey(-1);
@@ -126,8 +142,10 @@ final class JobProcessPool implements TaskRunnerProvider {
     @Override
     public Loan borrow(LeasedTask task, SpaceClient client, ActiveJob job)
             throws InterruptedException, IOException, SandboxProcessDiedException, CodeCache.CodeUnavailableException {
-        OwnerSecret owner = task.owner();
-        var binding = new Binding(job, String.valueOf(task.entry().code), client, task.java(), owner);
+
+        boolean isUnprovenSubtask = task.entry().subtask != null && task.trust().key() == null;
+        var binding = new Binding(
+                job, String.valueOf(task.entry().code), client, task.java(), task.trust(), isUnprovenSubtask);
         JobProcess bound;
         evictionLock.readLock().lockInterruptibly();
         try {
@@ -176,8 +194,18 @@ final class JobProcessPool implements TaskRunnerProvider {
         private JobProcess load(Binding binding, byte[] jar, Sandbox sandbox)
                 throws InterruptedException, IOException, SandboxProcessDiedException,
                         CodeCache.CodeUnavailableException {
+            sandbox.restoreFiles(); // a failure here is the worker's fault, not the task's
+            JobKey key = binding.key();
+            JobProtocol protocol = binding.job.card().protocol();
             ProgramClassPathFiles program = ProgramClassPathFiles.borrow(
-                    jar, binding.owner, binding.java.admission().isProgramsOwn(), inputs, binding.client.pieces());
+                    binding.job.id(),
+                    jar,
+                    key == null
+                            ? null
+                            : new ProgramClassPathFiles.Decryption(key.id(), bytes -> protocol.decrypt(bytes, key)),
+                    binding.trust.isOwn() && binding.java.admission().isProgramsOwn(),
+                    inputs,
+                    binding.client.pieces());
             SandboxProcess sandboxProcess = null;
             boolean isLoaded = false;
             try {
@@ -192,7 +220,8 @@ final class JobProcessPool implements TaskRunnerProvider {
                 sandboxProcess.load(
                         binding.code,
                         jar,
-                        program.paths().stream().map(sandbox::pathInSandbox).toList());
+                        program.paths().stream().map(sandbox::pathInSandbox).toList(),
+                        key == null ? null : key.sandboxKeys());
                 isLoaded = true;
                 var bound = new JobProcess(binding.job, sandboxProcess, program);
                 alive.add(bound);
@@ -213,7 +242,7 @@ final class JobProcessPool implements TaskRunnerProvider {
         @Override
         public boolean validateObject(Binding binding, PooledObject<JobProcess> pooled) {
             JobProcess bound = pooled.getObject();
-            return !bound.isUsed || bound.sandboxProcess.isAlive() && !binding.job.isOver();
+            return !bound.isUsed || bound.sandboxProcess.isAlive() && !binding.job.isOver() && bound.hasFiles();
         }
 
         @Override
@@ -233,8 +262,8 @@ final class JobProcessPool implements TaskRunnerProvider {
     }
 
     @Override
-    public InputProvider inputs(SpaceClient client, UUID job) {
-        return new CachedInputProvider(inputs, usual::pathInSandbox, client, job);
+    public InputProvider inputs(SpaceClient client, UUID job, InputProvider.Lookup lookup) {
+        return new CachedInputProvider(inputs, usual::pathInSandbox, client, job, lookup);
     }
 
     @Override
@@ -261,8 +290,8 @@ final class JobProcessPool implements TaskRunnerProvider {
     }
 
     @Override
-    public long bytesOf(Set<String> roots) {
-        return inputs.bytesOf(roots);
+    public long bytesOf(Set<String> fingerprints) {
+        return inputs.bytesOf(fingerprints);
     }
 
     /** Stops all idle processes, because a job's threads may keep running in a process that has no task. */
@@ -289,7 +318,7 @@ final class JobProcessPool implements TaskRunnerProvider {
         try {
             pool.evict();
         } catch (Exception e) { // declared by evict
-            LOG.log(pool.isClosed() ? Level.DEBUG : Level.WARNING, "Cannot evict idle sandbox processes", e);
+            LOG.log(pool.isClosed() ? Level.DEBUG : Level.WARNING, "Cannot stop idle sandbox processes", e);
         } finally {
             evictionLock.writeLock().unlock();
         }

@@ -1,8 +1,8 @@
 package org.gridspace.worker;
 
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import net.jini.core.entry.Entry;
+import org.gridspace.client.Held;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
@@ -10,12 +10,10 @@ import org.gridspace.client.Survey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies one job's tasks of one kind from a space. While tasks may be available, the source is registered with its
- * {@link FairShareScheduler}. Otherwise a blocking read waits for the next task to appear. Thread-safe.
- *
- * @param <E> the entry type of the tasks
+ * Takes one job's tasks from one task queue in the space. While tasks may be available, the source is registered with
+ * its {@link FairShareScheduler}. Otherwise a blocking read waits for the next task to appear. Thread-safe.
  */
-final class JobTaskSource<E extends Entry> {
+final class JobTaskSource {
     /**
      * Number of consecutive empty takes after which the source waits for the heartbeat. If a job submits one task at a
      * time, every worker would otherwise be woken for each task and usually find it gone.
@@ -25,45 +23,28 @@ final class JobTaskSource<E extends Entry> {
     private final SpaceTaskFeed feed;
     private final SpaceClient client;
     private final JobDescriptor job;
-    private final TaskQuery<E> kind;
-    private final Query<E> query;
+    private final TaskJdk java;
+    private final Query<? extends Entry> query;
     private final FairShareScheduler scheduler;
     private @Nullable PendingMatch<?> reading; // guarded by this, as are all below
-    private boolean isEmpty;
+    private boolean isEmpty = true;
     private int emptyTakes;
     private boolean isClosed;
 
-    private JobTaskSource(
+    /** Creates a source that does nothing until {@link #listen} is called. */
+    JobTaskSource(
             SpaceTaskFeed feed,
             SpaceClient client,
             JobDescriptor job,
-            TaskQuery<E> kind,
-            Query<E> query,
+            TaskJdk java,
+            Query<? extends Entry> query,
             FairShareScheduler scheduler) {
         this.feed = feed;
         this.client = client;
         this.job = job;
-        this.kind = kind;
+        this.java = java;
         this.query = query;
         this.scheduler = scheduler;
-    }
-
-    /**
-     * Creates a source and registers it with the scheduler. Returns empty if this worker accepts no tasks of the given
-     * kind.
-     */
-    static <E extends Entry> Optional<JobTaskSource<?>> open(
-            SpaceTaskFeed feed,
-            SpaceClient client,
-            JobDescriptor job,
-            TaskQuery<E> kind,
-            FairShareScheduler scheduler) {
-        Optional<JobTaskSource<?>> source = kind.wanted()
-                .get()
-                .map(all -> new JobTaskSource<>(
-                        feed, client, job, kind, all.where("job").is(job.id()), scheduler));
-        source.ifPresent(scheduler::add);
-        return source;
     }
 
     JobDescriptor job() {
@@ -75,16 +56,14 @@ final class JobTaskSource<E extends Entry> {
         long holdMillis = feed.leasePolicy().leaseForAge(0);
         return client.takeHeldBy(query, 0, holdMillis).future().handle((found, failure) -> {
             if (failure != null || found.isEmpty()) {
-                emptied(failure != null || !kind.java().isUsable());
+                emptied(failure != null || !java.isUsable());
                 return false;
             }
             synchronized (this) {
                 emptyTakes = 0;
             }
-            var task = new LeasedTask(
-                    feed, found.get(), kind.asTask().apply(found.get().entry()), kind.java());
-            task.heldFor(holdMillis);
-            feed.taken(task);
+            Held<? extends Entry> held = found.get();
+            feed.taken(new LeasedTask(feed, held, job.protocol().toTask(held.entry()), java, holdMillis));
             return true;
         });
     }
@@ -104,7 +83,7 @@ final class JobTaskSource<E extends Entry> {
     void listen() {
         PendingMatch<?> match;
         synchronized (this) {
-            if (!isEmpty || reading != null || isClosed || !kind.java().isUsable()) {
+            if (!isEmpty || reading != null || isClosed || !java.isUsable()) {
                 return;
             }
             match = new Survey(client).awaitAny(query);

@@ -2,7 +2,6 @@ package org.gridspace.worker;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,33 +10,32 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import net.jini.core.entry.Entry;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.Survey;
-import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.JobEntry;
-import org.gridspace.job.ThanksEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the jobs in one space for the duration of one session. Maintains {@link JobTaskSource}s for the jobs that compete for
- * slots, and answers job announcements with offers. It is notified of new jobs and polls the space only while jobs
- * exist. Thread-safe.
+ * Tracks the jobs in one space for the duration of one session. It opens a {@link JobTaskSource} for each job queue
+ * from which the {@link SpaceTaskFeed} does not take tasks itself. If a job's master assigns tasks to specific workers,
+ * the watcher also tells the master that this worker is available. It is notified of new jobs, and polls the space only
+ * while jobs exist. Thread-safe.
  */
 final class JobWatcher {
     private static final Logger LOG = System.getLogger(JobWatcher.class.getName());
     private static final int MAX_JOBS = 2_000;
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long MIN_REFRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final List<Query<JobEntry>> ALL_JOBS = List.of(Query.of(JobEntry.class));
 
     private final SpaceTaskFeed feed;
     private final SpaceClient client;
     private final Context shared;
-    private final List<TaskQuery<?>> pulled;
     private final List<TaskJdk> javas;
-    private final List<Query<? extends Entry>> wanted = new ArrayList<>();
-    private final Map<UUID, WatchedJob> jobs = new HashMap<>(); // guarded by this, as are all below
+    private final CreditCollector credits;
+
+    private final Map<UUID, WatchedJob> jobs = new HashMap<>(); // guarded by this, as are the next four
     private long readAtNanos = System.nanoTime() - REFRESH_NANOS;
     private boolean isReading;
     private boolean isTruncated;
@@ -52,26 +50,13 @@ final class JobWatcher {
      */
     record Context(FairShareScheduler scheduler, OfferPublisher offers, UsageMeter usageMeter, Executor threads) {}
 
-    private static final class WatchedJob {
-        private final JobDescriptor card;
-        private final List<JobTaskSource<?>> sources = new ArrayList<>();
-        private OfferPublisher.@Nullable Offer offer;
-
-        WatchedJob(JobDescriptor card) {
-            this.card = card;
-        }
-    }
-
     /** @param javas the worker's Java installations, the default one first */
     JobWatcher(SpaceTaskFeed feed, SpaceClient client, Context shared, List<TaskJdk> javas) {
         this.feed = feed;
         this.client = client;
         this.shared = shared;
         this.javas = javas;
-        this.pulled = new ArrayList<>(TaskQuery.secondary(javas.get(0), javas.subList(1, javas.size())));
-        pulled.add(TaskQuery.usual(javas.get(0)));
-        wanted.add(Query.of(JobEntry.class));
-        wanted.add(Query.like(ThanksEntry.template(javas.get(0).admission().owner())));
+        this.credits = new CreditCollector(client, javas.get(0).admission(), shared.usageMeter);
     }
 
     /** Schedules an update. Called by the heartbeat; does not block. */
@@ -90,7 +75,9 @@ final class JobWatcher {
             if (!isClosed && !isReading && sinceNanos > (isStale ? MIN_REFRESH_NANOS : REFRESH_NANOS)) {
                 read();
             }
-            jobs.values().forEach(this::update);
+            // If the list was truncated, fair sharing among the listed jobs would starve the unlisted ones.
+            boolean isShared = !isTruncated && shared.scheduler.isContested();
+            jobs.values().forEach(job -> job.update(isShared));
         }
         shared.scheduler.refill();
     }
@@ -99,92 +86,59 @@ final class JobWatcher {
         var survey = new Survey(client);
         if (!isWatching) { // without permission for notifications, keep polling
             isWatching = true;
-            survey.watch(wanted, this::changed, () -> isWatching = false)
+            survey.watch(ALL_JOBS, this::changed, () -> isWatching = false)
                     .whenComplete((lease, failure) -> isWatching = failure == null);
         }
+        credits.start();
         isReading = true;
         isStale = false;
         readAtNanos = System.nanoTime();
-        List<Query<? extends Entry>> all = new ArrayList<>(wanted);
-        all.add(Query.of(AnnouncementEntry.class));
-        survey.<Entry>all(all, 2 * MAX_JOBS).whenCompleteAsync(this::found, shared.threads);
+        survey.<JobEntry>all(ALL_JOBS, MAX_JOBS).whenCompleteAsync(this::found, shared.threads);
     }
 
     private void changed() {
         isStale = true;
-        update();
+        beat();
     }
 
-    private void found(@Nullable List<Entry> entries, @Nullable Throwable failure) {
+    private void found(@Nullable List<JobEntry> entries, @Nullable Throwable failure) {
         synchronized (this) {
             isReading = false;
             if (entries == null || isClosed) {
                 LOG.log(Level.DEBUG, "Cannot list the jobs of " + feed, failure);
                 return;
             }
-            isTruncated = entries.size() >= 2 * MAX_JOBS;
+            isTruncated = entries.size() >= MAX_JOBS;
             list(entries);
         }
-        entries.stream()
-                .filter(ThanksEntry.class::isInstance)
-                .forEach(thanks -> client.take((ThanksEntry) thanks, 0)
-                        .future()
-                        .thenAccept(taken -> taken.ifPresent(each -> shared.usageMeter.creditThanks(
-                                each, javas.get(0).admission()))));
         update();
     }
 
-    /** Updates the job list. The entries are ordered oldest first, so an announcement precedes its job. */
-    private void list(List<Entry> entries) {
-        Map<UUID, AnnouncementEntry> announced = new HashMap<>();
+    private void list(List<JobEntry> entries) {
         Set<UUID> there = new HashSet<>();
         int before = jobs.size();
-        for (Entry entry : entries) {
-            if (entry instanceof AnnouncementEntry announcement && announcement.job != null) {
-                announced.putIfAbsent(announcement.job, announcement);
-            } else if (entry instanceof JobEntry job && job.job != null && there.add(job.job)) {
-                jobs.computeIfAbsent(job.job, id -> new WatchedJob(new JobDescriptor(id, job, announced.get(id))));
+        for (JobEntry entry : entries) {
+            if (entry.job != null && there.add(entry.job)) {
+                jobs.compute(entry.job, (id, known) -> known == null || known.mayRetry() ? watch(id, entry) : known);
             }
         }
-        jobs.values().stream().filter(job -> !there.contains(job.card.id())).forEach(this::leave);
+        jobs.forEach((id, job) -> {
+            if (!there.contains(id)) {
+                job.leave();
+            }
+        });
         jobs.keySet().retainAll(there);
         shared.scheduler.addJobCount(jobs.size() - before);
     }
 
-    private void update(WatchedJob job) {
-        if (job.card.needs() != null && job.offer == null) {
-            job.offer = shared.offers.to(job.card, feed, client, javas);
-        }
-        OfferPublisher.Offer offer = job.offer;
-        // If the list was truncated, fair sharing among the listed jobs would starve the unlisted ones.
-        if (offer == null ? isTruncated || !shared.scheduler.isContested() : !offer.isPossible()) {
-            leave(job);
-            return;
-        }
-        if (job.sources.isEmpty()) {
-            job.card.owner(); // verify the signature now, not while a slot is waiting
-            List<TaskQuery<?>> kinds = offer == null ? pulled : offer.kinds();
-            kinds.forEach(kind -> JobTaskSource.open(feed, client, job.card, kind, shared.scheduler)
-                    .ifPresent(job.sources::add));
-        }
-        job.sources.forEach(JobTaskSource::listen);
-        if (offer != null) {
-            offer.renew();
-        }
-    }
-
-    private void leave(WatchedJob job) {
-        job.sources.forEach(JobTaskSource::close);
-        job.sources.clear();
-        if (job.offer != null) {
-            job.offer.withdraw();
-        }
+    private WatchedJob watch(UUID id, JobEntry entry) {
+        return new WatchedJob(feed.jobs().describe(client, id, entry), feed, client, shared, javas, this::beat);
     }
 
     /** Stops tracking all jobs. Called when the session is lost or the worker stops. */
     synchronized void close() {
         isClosed = true;
-        jobs.values().forEach(this::leave);
+        jobs.values().forEach(WatchedJob::leave);
         shared.scheduler.addJobCount(-jobs.size());
         jobs.clear();
     }

@@ -2,28 +2,40 @@ package org.gridspace.worker;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.Held;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.ScopedSession;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.client.StandingLock;
-import org.gridspace.job.AttestedResultEntry;
 import org.gridspace.job.ControlEntry;
-import org.gridspace.job.GrantedTaskEntry;
-import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.JobKey;
 import org.gridspace.job.OutputEntry;
-import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
-import org.gridspace.job.TaskEntry;
-import org.gridspace.task.SubtaskResult;
+import org.gridspace.job.TaskBatch;
+import org.gridspace.job.TaskQueues;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.travel.TaskDataKey;
 import org.gridspace.vocabulary.DualClockTime;
+import org.gridspace.worker.legacy.LegacyProtocol;
+import org.gridspace.worker.protocol.JobProtocol;
+import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskRunner;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A task that this worker has taken, from the take until its task lease is committed, released or lost. Thread-safe.
+ *
+ * <p>For a {@linkplain TaskBatch batch}, this object stands for the task that is running. The batch continues only
+ * while each task quickly returns a small value. Otherwise the batch is {@linkplain #split split}, and the running task
+ * continues under a lease of its own.
  */
 final class LeasedTask {
     /** The reason for stopping a task early. */
@@ -41,27 +53,30 @@ final class LeasedTask {
     /** Sending more than this many bytes may take longer than a short task lease lasts. */
     private static final int MAX_SHORT_LEASE_BYTES = 32 << 10;
 
+    /** The time for which a slot waits for the master to answer a split, before it gives up the task. */
+    private static final long SPLIT_TIMEOUT_MILLIS = 20_000;
+
     private final SpaceTaskFeed feed;
-    private final Held<?> held;
-    private final TaskEntry entry;
+    private final RenewedLease taken;
+    private volatile @Nullable RenewedLease lease; // null from a split until the task has its own lease
+    private volatile QueuedTaskEntry entry;
     private final TaskJdk java;
     private final long takenAtNanos = System.nanoTime();
-    private final Object renewing = new Object(); // keeps renewals in order
-    private DualClockTime renewed = DualClockTime.now(); // guarded by renewing, as are the next two
-    private long grantedMillis = Long.MAX_VALUE;
-    private boolean needsLongestLease;
-    private @Nullable OwnerSecret owner; // confined to the slot's thread, as is the next field
-    private boolean isProofChecked;
+    private volatile boolean hasScope;
+    private volatile @Nullable JobDescriptor job; // set by the slot, as is the next field
+    private volatile TaskTrust trust = TaskTrust.NONE;
     private @Nullable TaskRunner child; // guarded by this, as are all below
     private @Nullable OutputForwarder outputForwarder;
+    private @Nullable BatchProgress batch; // null after a split
+    private @Nullable PendingMatch<?> continuation;
     private @Nullable StopReason stop;
     private @Nullable PendingMatch<ControlEntry> watch;
     private @Nullable StandingLock parentLock;
     private @Nullable CompletableFuture<SpaceLease> attemptLease;
 
-    private long confirmedAtNanos = takenAtNanos;
     private long startedAtNanos;
     private boolean running;
+    private boolean isAhead; // the runner may be beyond the current task, so the batch cannot be split
     private boolean finished;
 
     /**
@@ -69,19 +84,25 @@ final class LeasedTask {
      *
      * @param entry the held entry, converted to a task entry
      * @param java the Java on which the task will run
+     * @param leaseMillis the duration of the task lease with which it was taken
      */
-    LeasedTask(SpaceTaskFeed feed, Held<?> held, TaskEntry entry, TaskJdk java) {
+    LeasedTask(SpaceTaskFeed feed, Held<? extends Entry> held, QueuedTaskEntry entry, TaskJdk java, long leaseMillis) {
         this.feed = feed;
-        this.held = held;
+        this.taken = renewed(held, leaseMillis);
+        this.lease = taken;
         this.entry = entry;
         this.java = java;
+    }
+
+    private RenewedLease renewed(Held<? extends Entry> held, long leaseMillis) {
+        return new RenewedLease(held, leaseMillis, () -> feed.leasePolicy(), () -> stop(StopReason.LOST));
     }
 
     SpaceTaskFeed feed() {
         return feed;
     }
 
-    TaskEntry entry() {
+    QueuedTaskEntry entry() {
         return entry;
     }
 
@@ -89,35 +110,202 @@ final class LeasedTask {
         return java;
     }
 
-    /**
-     * Returns the secret of this worker's user if that user wrote the task, otherwise null. Called only by the task's
-     * slot; the proof is checked on the first call.
-     */
-    @Nullable
-    OwnerSecret owner() {
-        if (!isProofChecked) {
-            owner = java.admission().ownerOf(entry);
-            isProofChecked = true;
-        }
-        return owner;
+    /** Records the task's job and checks whether the task is authentic. {@code key} is null in an untrusted worker. */
+    void belongsTo(JobDescriptor of, @Nullable JobKey key) {
+        job = of;
+        trust = TaskTrust.of(taken.held().entry(), of.protocol(), key);
     }
 
-    /** Returns whether the task has requirements that not every worker meets. */
-    boolean isLater() {
-        return held.entry() instanceof LaterTaskEntry;
+    /** Makes the first task of the leased batch the current one. */
+    synchronized void open(BatchProgress progress) {
+        batch = progress;
+        entry = progress.current();
+    }
+
+    /** Returns whether the lease is that of a batch. */
+    synchronized boolean isBatch() {
+        return batch != null;
+    }
+
+    /** Returns whether the current task, alone or in a batch, has been running for too long to count as short. */
+    synchronized boolean isSlow(long nowNanos) {
+        long nanos = ranNanos(nowNanos);
+        return batch == null ? nanos >= BatchProgress.MAX_TASK_NANOS : !isAhead && batch.isOverdue(nanos);
+    }
+
+    /** Runs the first remaining tasks of the batch, if any; see {@link TaskRunner#runAhead}. */
+    void runAhead(TaskRunner runner) throws SandboxProcessDiedException, InterruptedException {
+        BatchProgress its;
+        synchronized (this) {
+            its = batch;
+            if (its == null) {
+                return;
+            }
+            isAhead = true;
+        }
+        try {
+            runner.runAhead(its.rest(), value -> its.addAndContinue(value, ranNanos(System.nanoTime())));
+        } finally {
+            synchronized (this) {
+                isAhead = false;
+                its.addReported(runner.takeReportedNanos());
+                entry = its.current();
+            }
+        }
+    }
+
+    /** Adds the result to the batch if it belongs there, and returns whether the batch's next task is now current. */
+    synchronized boolean advance(TaskResultEntry result) {
+        if (batch == null || stop != null || !BatchProgress.isPlain(result)) {
+            return false;
+        }
+        batch.addReported(Objects.requireNonNull(result.ranNanos));
+        if (!batch.add(Objects.requireNonNull(result.value), ranNanos(System.nanoTime()))) {
+            return false;
+        }
+        entry = batch.current();
+        return true;
+    }
+
+    /** Returns whether the batch holds the values of all tasks that have started, and no further one may start. */
+    synchronized boolean isBatchOver() {
+        return batch != null && batch.isOver();
+    }
+
+    /** Commits a batch without its current task. */
+    CompletableFuture<Void> commitBatch() {
+        BatchProgress its;
+        synchronized (this) {
+            its = Objects.requireNonNull(batch);
+        }
+        finish();
+        return commit(its, TaskBatch.ENDED);
+    }
+
+    private CompletableFuture<Void> commit(BatchProgress its, String kind) {
+        if (its.valueBytes() > MAX_SHORT_LEASE_BYTES) {
+            taken.switchToLongest();
+        }
+        taken.end();
+        return its.commit(taken.held(), kind, trust);
+    }
+
+    /**
+     * Commits the values of a batch, and waits in the background for the entry that the master then writes for the
+     * current task. Does nothing if there is no batch.
+     *
+     * @param onlyIfOverdue whether to leave a task in its batch unless it has been running for too long
+     */
+    void split(boolean onlyIfOverdue) {
+        SpaceClient client = feed.client();
+        BatchProgress its;
+        synchronized (this) {
+            its = batch;
+            if (its == null
+                    || isAhead
+                    || its.isOver()
+                    || finished
+                    || onlyIfOverdue && !its.isOverdue(ranNanos(System.nanoTime()))) {
+                return;
+            }
+            batch = null;
+            lease = null;
+            startedAtNanos += its.ranNanos();
+        }
+        if (client == null) {
+            stop(StopReason.LOST);
+            return;
+        }
+        PendingMatch<Held<QueuedTaskEntry>> take = client.takeHeldBy( // must be waiting before the master answers
+                its.continuation(), its.resultLeaseMillis(), feed.leasePolicy().longest());
+        synchronized (this) {
+            continuation = take;
+        }
+        take.future().whenComplete((found, failure) -> continueUnder(failure == null ? found.orElse(null) : null));
+        commit(its, TaskBatch.SPLIT).whenComplete((done, failure) -> {
+            if (failure != null) {
+                stop(StopReason.LOST);
+            }
+        });
+    }
+
+    private void continueUnder(@Nullable Held<QueuedTaskEntry> own) {
+        if (own == null) {
+            stop(StopReason.LOST);
+            return;
+        }
+
+        synchronized (this) {
+            if (!finished) {
+                entry.attempt = own.entry().attempt;
+                lease = renewed(own, feed.leasePolicy().longest());
+                notifyAll();
+                return;
+            }
+        }
+        own.release();
+    }
+
+    /**
+     * Splits the batch, if any, and waits until the current task has a lease of its own. Returns false if the task was
+     * stopped without one.
+     */
+    boolean awaitOwnLease() {
+        split(false);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SPLIT_TIMEOUT_MILLIS);
+        try {
+            synchronized (this) {
+                while (lease == null && stop == null && deadline - System.nanoTime() > 0) {
+                    TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (lease == null) {
+            stop(StopReason.LOST);
+        }
+        return lease != null;
+    }
+
+    /** Returns whether the task has neither printed nor used the space, so that a batch could have held it. */
+    boolean hasRunInIsolation() {
+        OutputForwarder forwarder = outputForwarder();
+        return !hasScope && (forwarder == null || !forwarder.hasBegun());
+    }
+
+    /** Returns the trust between the task and this worker. There is none before {@link #belongsTo} is called. */
+    TaskTrust trust() {
+        return trust;
     }
 
     /** Returns whether the task's result will be compared with the results of other workers. */
     boolean isOfQuorum() {
-        ActiveJob job = held.entry() instanceof GrantedTaskEntry && entry.job != null
-                ? feed.jobs().known(entry.job)
-                : null;
-        return job != null && job.card().hasQuorum();
+        JobDescriptor its = job;
+        return its != null && its.hasQuorum();
     }
 
-    /** Converts a subtask to an entry that is taken only by workers that could also run this task. */
-    Entry asSameEntryType(TaskEntry part) {
-        return held.entry() instanceof LaterTaskEntry its ? LaterTaskEntry.of(part, its.java) : part;
+    /** Returns the queue for the task's subtasks, from which only workers that could run this task take them. */
+    String subtaskQueue() {
+        JobDescriptor its = job;
+        JobKey key = trust.key();
+        if (its == null || its.needs() == null || TaskQueues.LEGACY.equals(entry.queue)) {
+            return String.valueOf(entry.queue);
+        }
+        return key != null && its.isForTrustedWorkersOnly() ? key.trustedQueue() : TaskQueues.OFFERED;
+    }
+
+    /** Looks up the oldest task of the same job that waits in the same queue. */
+    CompletableFuture<Optional<QueuedTaskEntry>> nextInQueue() {
+        SpaceClient client = feed.client();
+        JobDescriptor its = job;
+        if (client == null || its == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        JobProtocol protocol = its.protocol();
+        return client.readIfExists(protocol.queueOf(taken.held().entry()), 0)
+                .future()
+                .thenApply(found -> found.map(protocol::toTask));
     }
 
     /** Returns the number of the task that the master submitted: this task or, for a subtask, its root task. */
@@ -189,6 +377,7 @@ final class LeasedTask {
             }
             stop = why;
             victim = child;
+            notifyAll();
         }
         if (victim != null) {
             victim.close();
@@ -200,58 +389,21 @@ final class LeasedTask {
         return running ? now - startedAtNanos : 0;
     }
 
-    /**
-     * Renews the task lease once a third of it has elapsed, including time in which this machine was suspended. The
-     * lease is considered lost if the space has not confirmed it for the longest lease duration, not counting such
-     * time.
-     */
+    /** See {@link RenewedLease#renewIfDue}. */
     void renewIfDue(DualClockTime now) {
-        TaskLeasePolicy leasePolicy = feed.leasePolicy();
-        boolean expired;
-        synchronized (this) {
-            if (finished || stop == StopReason.LOST) {
-                return;
-            }
-            expired = now.nanos() - confirmedAtNanos > leasePolicy.longest() * 1_000_000;
+        RenewedLease its = lease;
+        if (its != null && stopped() != StopReason.LOST) {
+            its.renewIfDue(now);
         }
-        synchronized (renewing) {
-            // The heartbeat interval is a third of the shortest lease, and a heartbeat may come slightly early.
-            long due = grantedMillis < leasePolicy.longest() ? grantedMillis / 4 : leasePolicy.longest() / 3;
-            if (now.nanosSince(renewed) < due * 1_000_000) {
-                return;
-            } else if (!expired) {
-                renew(
-                        now,
-                        needsLongestLease
-                                ? leasePolicy.longest()
-                                : leasePolicy.leaseForAge(waitedNanos(now.nanos()) / 1_000_000));
-                return;
-            }
-        }
-        stop(StopReason.LOST);
     }
 
-    private void renew(DualClockTime now, long millis) {
-        renewed = now;
-        grantedMillis = millis;
-        held.renew(millis).whenComplete((done, failure) -> {
-            if (failure == null) {
-                confirmed(now.nanos());
-            } else if (!isFinished()) {
-                feed.leasePolicy().lost();
-                stop(StopReason.LOST);
-            }
-        });
-    }
-
-    private synchronized boolean isFinished() {
-        return finished;
-    }
-
-    /** Records that the task was taken with a lease of the given duration instead of the longest one. */
-    void heldFor(long millis) {
-        synchronized (renewing) {
-            grantedMillis = millis;
+    /**
+     * Renews the entry of a subtask now and with each renewal of the task lease. The master renews only its own tasks,
+     * and a secured space accepts no result for an entry that has expired.
+     */
+    void keepSubtaskEntry(long leaseMillis) {
+        if (entry.subtask != null) {
+            taken.keepEntry(leaseMillis);
         }
     }
 
@@ -262,27 +414,16 @@ final class LeasedTask {
         }
     }
 
-    /**
-     * Switches to the longest task lease for the rest of the task. Called before the task does something that others
-     * can observe, or starts a long transfer.
-     */
     private void switchToLongestLease() {
-        synchronized (renewing) {
-            needsLongestLease = true;
-            if (grantedMillis != Long.MAX_VALUE
-                    && grantedMillis < feed.leasePolicy().longest()) {
-                renew(DualClockTime.now(), feed.leasePolicy().longest());
-            }
+        RenewedLease its = lease;
+        if (its != null) {
+            its.switchToLongest();
         }
-    }
-
-    private synchronized void confirmed(long sentAtNanos) {
-        confirmedAtNanos = sentAtNanos;
     }
 
     /** Returns whether the task is running and is not yet being watched for cancellation. */
     synchronized boolean isUnwatched() {
-        return running && watch == null;
+        return running && watch == null && batch == null && lease != null;
     }
 
     /** Cancels the task when the given read finds an entry. The read is withdrawn when the task finishes. */
@@ -348,15 +489,19 @@ final class LeasedTask {
      * job, and ends with the task lease.
      */
     CompletableFuture<ScopedSession> openScope(long longestLeaseMillis) {
+        hasScope = true;
+        if (!awaitOwnLease()) {
+            return CompletableFuture.failedFuture(new IllegalStateException("the task has been stopped"));
+        }
         switchToLongestLease();
-        return held.openScope("job", longestLeaseMillis);
+        return Objects.requireNonNull(lease).held().openScope("job", longestLeaseMillis);
     }
 
     /**
      * Commits the task together with the given results and any unsent output. The future fails with {@code HoldLost} if
      * the task has meanwhile been given to another worker.
      */
-    CompletableFuture<Void> commit(List<ResultEntry> results, long leaseMillis) {
+    CompletableFuture<Void> commit(List<TaskResultEntry> results, long leaseMillis) {
         if (results.stream().anyMatch(result -> result.value != null && result.value.length > MAX_SHORT_LEASE_BYTES)) {
             switchToLongestLease();
         }
@@ -364,7 +509,8 @@ final class LeasedTask {
         finish();
         OutputForwarder forwarder = outputForwarder();
         List<Entry> writes = new ArrayList<>();
-        for (ResultEntry result : results) {
+        for (TaskResultEntry result : results) {
+            result.attempt = entry.attempt; // a split may have changed it
             OutputEntry rest = forwarder == null ? null : forwarder.end(result);
             if (rest != null) {
                 sends(rest);
@@ -372,31 +518,53 @@ final class LeasedTask {
             }
             writes.add(toResultEntry(result));
         }
-        return held.commit(writes, leaseMillis);
+        RenewedLease its = lease;
+        return its == null
+                ? CompletableFuture.completedFuture(null)
+                : its.held().commit(writes, leaseMillis);
     }
 
     /** Converts a result to the entry type that its recipient is waiting for. */
-    private Entry toResultEntry(ResultEntry result) {
-        Long subtask = entry().subtask;
-        if (subtask == null || result.job == null) {
-            return isOfQuorum() ? AttestedResultEntry.of(result) : result;
+    private Entry toResultEntry(TaskResultEntry result) {
+        Long subtask = entry.subtask;
+        Integer root = entry.root;
+        if (subtask == null || root == null || result.job == null) {
+            JobDescriptor its = job;
+            return its == null ? result : its.protocol().toEntry(result, entry, trust.key());
         }
-        SubtaskResult own = SubtaskResult.template(result.job, subtask);
+        SubtaskResultEntry own = SubtaskResultEntry.template(result.job, root, subtask);
         own.returned = ResultEntry.Kind.RETURNED.toString().equals(result.kind);
         own.value = result.value;
         own.message = result.className == null ? result.message : result.className + ": " + result.message;
+        if (!(taken.held().entry() instanceof QueuedTaskEntry)) {
+            return LegacyProtocol.toOldEntry(own);
+        }
+        JobKey key = trust.key();
+        if (key != null && result.value != null) {
+            own.value = new TaskDataKey(key.taskDataKey()).sign(TaskDataKey.SUBTASK_RESULT, subtask, result.value);
+        }
         return own;
     }
 
     /** Batches the requests that {@code asking} makes; see {@link Held#together}. */
     void together(Runnable asking) {
-        held.together(asking);
+        taken.held().together(asking);
     }
 
-    /** Returns the task to the space. */
+    /** Returns the task to the space. The tasks of its batch that have finished keep their values. */
     CompletableFuture<Void> release() {
         finish();
-        return held.release();
+        boolean hasValues;
+        synchronized (this) {
+            hasValues = batch != null && batch.valueBytes() > 0;
+        }
+        if (hasValues) {
+            return commitBatch();
+        }
+        RenewedLease its = lease;
+        return its == null
+                ? CompletableFuture.completedFuture(null)
+                : its.held().release();
     }
 
     /**
@@ -405,14 +573,22 @@ final class LeasedTask {
      */
     void finish() {
         PendingMatch<ControlEntry> match;
+        PendingMatch<?> take;
         StandingLock lock;
         synchronized (this) {
             finished = true;
+            if (lease != null) {
+                lease.end();
+            }
+            take = continuation;
             match = watch;
             lock = parentLock;
         }
         if (lock != null) {
             lock.close();
+        }
+        if (take != null && !take.future().isDone()) {
+            take.withdraw();
         }
         if (match != null) {
             match.withdraw();

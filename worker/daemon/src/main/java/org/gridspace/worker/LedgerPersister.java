@@ -92,7 +92,7 @@ final class LedgerPersister {
             } catch (IOException e) {
                 LOG.log(
                         Level.DEBUG,
-                        "Cannot release the lock on the ledger file; it is released when the process exits",
+                        "Cannot release the lock on the file that records each owner's CPU time; it is released when the process exits",
                         e);
             }
         }

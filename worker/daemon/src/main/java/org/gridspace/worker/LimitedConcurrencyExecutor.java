@@ -49,7 +49,7 @@ final class LimitedConcurrencyExecutor implements Executor {
             try {
                 task.run();
             } catch (Throwable e) { // keep the thread alive for the queued tasks
-                LOG.log(Level.ERROR, "A background task failed", e);
+                LOG.log(Level.ERROR, "An internal background operation of the worker failed unexpectedly", e);
             }
         }
     }

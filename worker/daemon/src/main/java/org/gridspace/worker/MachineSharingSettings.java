@@ -24,7 +24,7 @@ public record MachineSharingSettings(Map<String, Integer> weights, Set<String> l
         labels = JobNeeds.labels(labels);
         weights.forEach((owner, weight) -> {
             if (owner.isBlank()) {
-                throw new IllegalArgumentException("a weight needs an owner name: OWNER=" + weight);
+                throw new IllegalArgumentException("a share of CPU time must name an owner; write OWNER=" + weight);
             } else if (weight < 1 || weight > UsageLedger.MAX_WEIGHT) {
                 throw new IllegalArgumentException(
                         "the weight of " + owner + " must be 1 to " + UsageLedger.MAX_WEIGHT + ", not " + weight);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
@@ -12,9 +13,13 @@ import org.gridspace.client.SpaceLease;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OfferEntry;
 import org.gridspace.job.Owner;
+import org.gridspace.job.WorkerOfferEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes this worker's offers to jobs that ask for offers. Thread-safe. */
+/**
+ * Publishes offers: entries that tell a job's master that this worker is available. Only jobs whose masters assign
+ * tasks to specific workers ask for offers. Thread-safe.
+ */
 final class OfferPublisher {
     private static final long LEASE_MILLIS = 3_000;
     private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -46,13 +51,15 @@ final class OfferPublisher {
      */
     Offer to(JobDescriptor job, SpaceTaskFeed feed, SpaceClient client, List<TaskJdk> javas) {
         JobNeeds needs = job.needs();
-        boolean fits = needs != null && needs.lackOf(attributes).isEmpty();
+        boolean fits = needs != null
+                && needs.lackOf(attributes).isEmpty()
+                && (!job.isForTrustedWorkersOnly() || job.protocol().trustsThisWorker());
         return new Offer(
                 job,
                 feed,
                 client,
                 javas.stream()
-                        .takeWhile(java -> fits && java.admission().takes(job.entry()))
+                        .takeWhile(java -> fits && java.admission().takes(job))
                         .toList());
     }
 
@@ -62,6 +69,7 @@ final class OfferPublisher {
         private final SpaceTaskFeed feed;
         private final SpaceClient client;
         private final List<TaskJdk> javas;
+        private final String queue = UUID.randomUUID().toString();
         private @Nullable OfferEntry last;
         private @Nullable CompletableFuture<SpaceLease> lease;
         private long writtenAtNanos;
@@ -78,10 +86,14 @@ final class OfferPublisher {
             return !javas.isEmpty() && line.isOpen();
         }
 
-        List<TaskQuery<?>> kinds() {
-            return javas.stream()
-                    .flatMap(java -> TaskQuery.assigned(java, worker).stream())
-                    .toList();
+        /** Returns the secret name of the queue in which the master puts the tasks that it assigns to this worker. */
+        String queue() {
+            return queue;
+        }
+
+        /** Returns the Java installations on which this worker runs tasks of the job. */
+        List<TaskJdk> javas() {
+            return javas;
         }
 
         /**
@@ -96,8 +108,8 @@ final class OfferPublisher {
                     && Objects.equals(before.places, line.runLimit())) {
                 return;
             }
-            OfferEntry entry = entry();
-            entry.attestation = before == null ? Owner.attest(entry.words()) : before.attestation;
+            OfferEntry entry = job.protocol().toEntry(entry());
+            entry.attestation = before == null ? Owner.attest(client.credentials(), entry.words()) : before.attestation;
             CompletableFuture<SpaceLease> fresh = client.write(entry, LEASE_MILLIS);
             withdraw();
             lease = fresh;
@@ -105,8 +117,10 @@ final class OfferPublisher {
             writtenAtNanos = System.nanoTime();
         }
 
-        private OfferEntry entry() {
-            OfferEntry entry = OfferEntry.template(job.id());
+        private WorkerOfferEntry entry() {
+            var entry = new WorkerOfferEntry();
+            entry.job = job.id();
+            entry.queue = queue;
             ActiveJob run = feed.jobs().known(job.id());
             var machine = ManagementFactory.getOperatingSystemMXBean();
             entry.worker = worker;
@@ -123,9 +137,9 @@ final class OfferPublisher {
                     .count();
             entry.load = (int) (100 * Math.max(0, machine.getSystemLoadAverage()) / machine.getAvailableProcessors());
             entry.taskMillis = run == null ? null : run.taskMillis();
-            entry.hasCode = runners.hasCode(String.valueOf(job.announcement().code));
+            entry.hasCode = runners.hasCode(String.valueOf(job.spec().code));
             entry.inputBytes = runners.bytesOf(
-                    Set.copyOf(List.of(String.valueOf(job.announcement().inputs).split(","))));
+                    Set.copyOf(List.of(String.valueOf(job.spec().inputs).split(","))));
             entry.lost = counters.stats(0, 0).lost();
             return entry;
         }

@@ -9,14 +9,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.job.OutputEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
-import org.gridspace.job.TaskEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards the output of one task to this worker's log and, if requested, to the task's master. Complete lines are sent
- * on each heartbeat while the task runs, and the remainder is sent with the result. Thread-safe: the task's slot adds
- * text and ends the output, and the heartbeat sends it without blocking.
+ * on each of the worker's periodic heartbeats while the task runs, and the remainder is sent with the result.
+ * Thread-safe: the task's slot adds text and ends the output, and the heartbeat sends it without blocking.
  */
 final class OutputForwarder {
     private static final Logger LOG = System.getLogger(OutputForwarder.class.getName());
@@ -38,7 +38,7 @@ final class OutputForwarder {
         void log(String lines);
     }
 
-    private final TaskEntry task;
+    private final QueuedTaskEntry task;
     private final String worker;
     private final Destination reader;
     private final ByteArrayOutputStream waiting = new ByteArrayOutputStream(0); // guarded by this
@@ -46,7 +46,7 @@ final class OutputForwarder {
     private long leftOut; // confined to the slot's thread
 
     /** @param worker this worker's name, which is recorded in the output entries */
-    OutputForwarder(TaskEntry task, String worker, Destination reader) {
+    OutputForwarder(QueuedTaskEntry task, String worker, Destination reader) {
         this.task = task;
         this.worker = worker;
         this.reader = reader;
@@ -59,6 +59,11 @@ final class OutputForwarder {
         if (wanted == null) {
             wanted = decision();
         }
+    }
+
+    /** Returns whether the task has printed, or may have through a subtask. */
+    boolean hasBegun() {
+        return wanted != null;
     }
 
     private CompletableFuture<Boolean> decision() {

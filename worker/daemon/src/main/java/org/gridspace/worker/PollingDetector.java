@@ -11,8 +11,8 @@ import org.gridspace.wire.Request;
  * flag.
  *
  * <p>A task counts as polling if it has not modified any shared object for a while and uses little CPU time. A task
- * that uses much CPU time may be computing or spinning, so it counts only after a longer period. Thread-safe, except
- * for {@link #check}.
+ * that uses much CPU time may be computing or spinning, so it counts as polling only after a longer period.
+ * Thread-safe, except for {@link #check}.
  */
 final class PollingDetector {
     /** The time for which a mostly idle task must go without modifications to count as polling. */

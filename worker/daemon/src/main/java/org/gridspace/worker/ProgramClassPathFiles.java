@@ -9,23 +9,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.gridspace.client.piece.BlobInputStream;
 import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.piece.FolderArchiver.FileQuota;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.disk.PathFingerprint;
-import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.ContentKey;
 import org.gridspace.travel.ClassPathEntry;
-import org.gridspace.travel.ProgramPath;
+import org.gridspace.travel.ClassPathListCodec;
 import org.gridspace.vocabulary.ChunkHash;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the class path of a task's program available as local files for as long as a sandbox process reads them.
- * Confined to one thread at a time.
+ * Provides the jars and folders on the class path of a task's program as local files, and keeps these files for as long
+ * as a sandbox process reads them. Confined to one thread at a time.
  */
 final class ProgramClassPathFiles implements AutoCloseable {
     private static final String FILE = "file:";
@@ -36,30 +40,42 @@ final class ProgramClassPathFiles implements AutoCloseable {
     private final List<InputCache.Loan> borrowed = new ArrayList<>();
     private final List<Path> paths = new ArrayList<>();
 
+    /**
+     * Decrypts the class path entries that only trusted workers may read.
+     *
+     * @param keyId identifies the key, so that a job never gets a cached file that was decrypted with another job's key
+     */
+    record Decryption(String keyId, UnaryOperator<byte[]> decrypt) {}
+
     private ProgramClassPathFiles() {}
 
     /**
      * Makes all class path entries available locally.
      *
+     * @param job the job that is charged for the disk space
      * @param jar the jar that is shipped with the task and lists the entries
-     * @param owner the secret of this worker's owner, which decrypts sealed entries, if that owner wrote the task;
-     *     otherwise null
-     * @param isProgramsOwn whether the task's program started this worker. Only then may an entry refer to a local
+     * @param decryption null unless the task is trusted
+     * @param isProgramsOwn whether the task provably comes from the program that started this worker. Only then may an entry refer to a local
      *     file.
      * @throws CodeCache.CodeUnavailableException if an entry cannot be fetched
      */
     static ProgramClassPathFiles borrow(
-            byte[] jar, @Nullable OwnerSecret owner, boolean isProgramsOwn, InputCache cache, Pieces from)
+            UUID job, byte[] jar, @Nullable Decryption decryption, boolean isProgramsOwn, InputCache cache, Pieces from)
             throws CodeCache.CodeUnavailableException, InterruptedException {
         var files = new ProgramClassPathFiles();
         boolean complete = false;
         try {
-            for (ClassPathEntry part : ProgramPath.in(jar)) {
-                if (!part.isSealed() || owner != null) {
-                    files.borrowed.add(
-                            part.stored().startsWith(FILE)
-                                    ? own(part, owner != null && isProgramsOwn, cache)
-                                    : stored(part, part.isSealed() ? owner : null, cache, from));
+            List<ClassPathEntry> parts = ClassPathListCodec.in(jar);
+            for (int i = 0; i < parts.size(); i++) {
+                ClassPathEntry part = parts.get(i);
+                if (part.stored().startsWith(FILE)) {
+                    files.borrowed.add(own(job, part, isProgramsOwn, cache));
+                } else if (decryption != null
+                        && i + 1 < parts.size()
+                        && parts.get(i + 1).completes(part)) {
+                    files.borrowed.add(merged(job, part, parts.get(++i), decryption, cache, from));
+                } else if (!part.isSealed() || decryption != null) {
+                    files.borrowed.add(stored(job, part, part.isSealed() ? decryption : null, cache, from));
                 }
             }
             for (InputCache.Loan each : files.borrowed) {
@@ -81,30 +97,73 @@ final class ProgramClassPathFiles implements AutoCloseable {
     }
 
     private static InputCache.Loan stored(
-            ClassPathEntry part, @Nullable OwnerSecret opening, InputCache cache, Pieces from) throws IOException {
-        BlobReference content = BlobReference.parse(part.stored());
-        if (content == null) {
-            throw new IOException("invalid reference to stored data: " + part.stored());
+            UUID job, ClassPathEntry part, @Nullable Decryption opening, InputCache cache, Pieces from)
+            throws IOException {
+        BlobReference content = blobOf(part);
+        if (opening == null) {
+            return cache.borrow(
+                    new InputCache.InputKey(part.name(), part.isFolder(), content, true), job, InputCache.from(from));
         }
-        InputCache.InputSource source = opening == null
-                ? InputCache.from(from)
-                : (wanted, file) -> {
-                    try (BlobInputStream in = from.read(wanted.content())) {
-                        Files.write(file, opening.open(in.readAllBytes()));
-                    }
-                };
-        return cache.borrow(new InputCache.InputKey(part.name(), part.isFolder(), content, true), source);
+        if (part.sealedKey().length == 0) { // masters of the previous release seal the jar itself
+            byte[] proof = opening.keyId().getBytes(StandardCharsets.UTF_8);
+            return cache.borrow(decrypted(content, proof), job, (wanted, file, quota) -> {
+                try (BlobInputStream in = from.read(content)) {
+                    Files.write(file, opening.decrypt().apply(in.readAllBytes()));
+                }
+            });
+        }
+        var key = new ContentKey(opening.decrypt().apply(part.sealedKey()));
+        return cache.borrow(decrypted(content, key.bytes()), job, (wanted, file, quota) -> {
+            try (BlobInputStream in = from.read(content)) {
+                Files.copy(key.decrypting(in), file);
+            }
+        });
     }
 
-    private static InputCache.Loan own(ClassPathEntry part, boolean isOwn, InputCache cache) throws IOException {
+    /** Joins the open and the encrypted part of an entry. The result is cached apart from the open part. */
+    private static InputCache.Loan merged(
+            UUID job, ClassPathEntry open, ClassPathEntry sealed, Decryption opening, InputCache cache, Pieces from)
+            throws IOException {
+        var key = new ContentKey(opening.decrypt().apply(sealed.sealedKey()));
+        var entry = new SplitClassPathEntry(blobOf(open), blobOf(sealed), key, from);
+        BlobReference content =
+                secretName(open.blob() + " " + sealed.blob(), key.bytes(), entry.maxBytes(open.isFolder()));
+        return cache.borrow(new InputCache.InputKey(open.name(), open.isFolder(), content, true), job, entry);
+    }
+
+    private static BlobReference blobOf(ClassPathEntry part) throws IOException {
+        BlobReference content = BlobReference.parse(part.blob());
+        if (content == null) {
+            throw new IOException("invalid reference to stored data: " + part.blob());
+        }
+        return content;
+    }
+
+    private static InputCache.InputKey decrypted(BlobReference blob, byte[] secret) {
+        return new InputCache.InputKey(
+                ClassPathEntry.SEALED, false, secretName(blob.toString(), secret, blob.length()), true);
+    }
+
+    /**
+     * Returns the name under which decrypted files are cached. Every worker of a job learns the names of its blobs, so
+     * this name also depends on a secret; otherwise another job could obtain the files by listing those blobs.
+     */
+    private static BlobReference secretName(String blobs, byte[] secret, long bytes) {
+        String name = SALT + blobs + HexFormat.of().formatHex(secret);
+        return new BlobReference(bytes, ChunkHash.of(name.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static InputCache.Loan own(UUID job, ClassPathEntry part, boolean isOwn, InputCache cache)
+            throws IOException {
         if (!isOwn) {
-            throw new IOException("it refers to files of this machine, which only workers started"
+            throw new IOException("the class path refers to files of this machine, which only workers started"
                     + " by the program's own Grid.local may read");
         }
         Path file = Path.of(URI.create(part.stored()));
         return cache.borrow(
                 new InputCache.InputKey(part.name(), part.isFolder(), state(file), true),
-                (wanted, to) -> copy(file, to));
+                job,
+                (wanted, to, quota) -> copy(file, to, quota));
     }
 
     /** Returns a cache key that changes whenever the files change. */
@@ -114,13 +173,16 @@ final class ProgramClassPathFiles implements AutoCloseable {
         return new BlobReference(state.bytes(), ChunkHash.of(name.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    private static void copy(Path from, Path to, FileQuota quota) throws IOException {
         try (Stream<Path> files = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
             for (Iterator<Path> each = files.iterator(); each.hasNext(); ) {
                 Path file = each.next();
                 Path target = file.equals(from)
                         ? to
                         : to.resolve(from.relativize(file).toString());
+                if (!file.equals(from)) {
+                    quota.reserveFile();
+                }
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(target);
                 } else {
@@ -133,6 +195,11 @@ final class ProgramClassPathFiles implements AutoCloseable {
     /** Returns the class path entries in search order. The list is empty if the task's jar is self-contained. */
     List<Path> paths() {
         return paths;
+    }
+
+    /** Checks a sample of the entries, to detect that another program has emptied the cache. */
+    boolean exist() {
+        return paths.isEmpty() || Files.exists(paths.get(0)) && Files.exists(paths.get(paths.size() - 1));
     }
 
     @Override

@@ -5,18 +5,22 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.client.piece.BlobOutputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.Pieces;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.LocalResult;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.ResultEntry.Kind;
-import org.gridspace.job.TaskEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects one task's result as it arrives from the sandbox process. A result that fits into an entry is stored in the
- * entry; a larger one is stored on the disks of the space's hosts. Confined to the slot's thread.
+ * Collects one task's result as it arrives from the sandbox process. A large result for a master on this machine is
+ * written to a file. Any other result is stored in the entry if it fits, and otherwise on the disks of the space's
+ * hosts. Confined to the slot's thread.
  */
 final class ResultAssembler {
     private static final Logger LOG = System.getLogger(ResultAssembler.class.getName());
@@ -25,6 +29,8 @@ final class ResultAssembler {
     private final Executor threads;
     private final boolean isSubtaskResult;
     private final ByteArrayOutputStream inlineBuffer = new ByteArrayOutputStream(0);
+    private final Supplier<@Nullable ResultFile> files;
+    private @Nullable ResultFile file;
     private @Nullable BlobOutputStream blobOutput;
     private @Nullable IOException problem;
     private long length;
@@ -36,8 +42,15 @@ final class ResultAssembler {
      * @param threads an executor for blocking work
      * @param isSubtaskResult whether this is a subtask's result, which must fit into an entry because another task receives
      *     it
+     * @param key the job's key, or null if the master will not trust the result
      */
-    ResultAssembler(Pieces pieces, Executor threads, boolean isSubtaskResult) {
+    ResultAssembler(Pieces pieces, Executor threads, boolean isSubtaskResult, @Nullable JobKey key) {
+        this(pieces, threads, () -> key == null || isSubtaskResult ? null : ResultFile.create(key), isSubtaskResult);
+    }
+
+    /** @param files creates the file for a large result, or returns null if the result must go through the space */
+    ResultAssembler(Pieces pieces, Executor threads, Supplier<@Nullable ResultFile> files, boolean isSubtaskResult) {
+        this.files = files;
         this.pieces = pieces;
         this.threads = threads;
         this.isSubtaskResult = isSubtaskResult;
@@ -45,14 +58,56 @@ final class ResultAssembler {
 
     /** Appends bytes to the result. Any failure is reported later by {@link #finish}. */
     void add(byte[] bytes) {
+        chooseDestination(bytes);
+        append(bytes);
+    }
+
+    /**
+     * Chooses a file for a large result, which costs less than authenticating the result and copying it through the
+     * space. The first part decides, because only the last part of a result can be small.
+     */
+    private void chooseDestination(byte[] part) {
+        if (length == 0 && part.length >= SandboxProcessSettings.LARGE_RESULT_BYTES) {
+            file = files.get();
+        }
+    }
+
+    private void append(byte[] bytes) {
+        ResultFile local = file;
+        if (local != null) {
+            try {
+                local.write(bytes);
+                length += bytes.length;
+                return;
+            } catch (IOException e) {
+                LOG.log(
+                        Level.DEBUG,
+                        "Cannot write a result file; sending the result through the space: " + e.toString());
+                leaveFile(local);
+            }
+        }
+        addForSpace(bytes);
+    }
+
+    private void leaveFile(ResultFile failed) {
+        file = null;
+        length = 0;
+        try {
+            failed.moveTo(this::addForSpace);
+        } catch (IOException e) {
+            problem = e;
+        }
+    }
+
+    private void addForSpace(byte[] bytes) {
         length += bytes.length;
         if (problem != null) {
             return;
         }
         try {
-            if (blobOutput == null && length > TaskEntry.MAX_BYTES) {
+            if (blobOutput == null && length > QueuedTaskEntry.MAX_BYTES) {
                 if (isSubtaskResult) {
-                    throw new IOException("a subtask may return at most " + TaskEntry.MAX_BYTES + " bytes");
+                    throw new IOException("a subtask may return at most " + QueuedTaskEntry.MAX_BYTES + " bytes");
                 }
                 blobOutput = pieces.store();
                 inlineBuffer.writeTo(blobOutput);
@@ -76,38 +131,37 @@ final class ResultAssembler {
      * @throws IOException if the space's hosts do not accept the result
      */
     void finish(byte[] rest, ResultEntry result) throws IOException {
-        if (length == 0 && rest.length <= TaskEntry.MAX_BYTES) {
+        chooseDestination(rest);
+        if (file == null && length == 0 && rest.length <= QueuedTaskEntry.MAX_BYTES) {
             result.value = rest;
             return;
         }
-        add(rest);
+        append(rest);
         if (problem != null) {
             throw new IOException(
                     "cannot store the task's result of " + length + " bytes in the space: " + problem.getMessage(),
                     problem);
         }
-        if (blobOutput == null) {
-            result.value = inlineBuffer.toByteArray();
-        } else {
+        if (file != null) {
+            result.value = file.finish().toByteArray();
+        } else if (blobOutput != null) {
             result.value = blobOutput.finish().toByteArray();
-            result.kind = Kind.STORED.toString();
-            finished = true;
+        } else {
+            result.value = inlineBuffer.toByteArray();
+            return;
         }
+        result.kind = Kind.STORED.toString();
+        finished = true;
     }
 
-    /** Asynchronously tells the hosts to delete a stored result that will never be read. */
+    /** Deletes a stored result that will never be read. */
     static void drop(@Nullable ResultEntry result, Pieces pieces, Executor threads) {
+        LocalResult local = result == null ? null : LocalResult.in(result);
         byte[] name = result == null || !Kind.STORED.toString().equals(result.kind) ? null : result.value;
-        if (name != null) {
-            later(threads, () -> drop(BlobReference.of(name), pieces));
-        }
-    }
-
-    private static void later(Executor threads, Runnable task) {
-        try {
-            threads.execute(task);
-        } catch (RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "The worker is shutting down; an unused result stays on the hosts for an hour");
+        if (local != null) {
+            threads.execute(local::delete);
+        } else if (name != null) {
+            threads.execute(() -> drop(BlobReference.of(name), pieces));
         }
     }
 
@@ -121,6 +175,9 @@ final class ResultAssembler {
 
     /** Releases resources when the task has ended. A partially stored result is deleted. */
     void close() {
+        if (file != null && !finished) {
+            file.delete();
+        }
         BlobOutputStream out = blobOutput;
         if (out == null) {
             return;
@@ -128,7 +185,7 @@ final class ResultAssembler {
         if (finished) {
             out.close();
         } else {
-            later(threads, () -> undo(out));
+            threads.execute(() -> undo(out));
         }
     }
 

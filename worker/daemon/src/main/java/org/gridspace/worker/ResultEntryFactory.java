@@ -1,9 +1,9 @@
 package org.gridspace.worker;
 
 import java.io.IOException;
-import org.gridspace.job.ResultEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry.Kind;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskResultEntry;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskReply;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param worker this worker's name
  */
-record ResultEntryFactory(TaskEntry task, String worker) {
+record ResultEntryFactory(QueuedTaskEntry task, String worker) {
     /** Creates the result of a task that returned, threw or could not be loaded. */
-    ResultEntry of(TaskReply reply, ResultAssembler parts) {
+    TaskResultEntry of(TaskReply reply, ResultAssembler parts) {
         if (reply instanceof TaskReply.Returned returned) {
             try {
-                ResultEntry result = failure(Kind.RETURNED, null);
+                TaskResultEntry result = failure(Kind.RETURNED, null);
                 parts.finish(returned.value(), result);
                 return result;
             } catch (IOException e) {
@@ -26,21 +26,21 @@ record ResultEntryFactory(TaskEntry task, String worker) {
             }
         }
         if (reply instanceof TaskReply.Threw threw) {
-            ResultEntry result = failure(Kind.THREW, threw.message());
+            TaskResultEntry result = failure(Kind.THREW, threw.message());
             result.className = threw.className();
             result.stackTrace = threw.stackTrace();
             result.value = threw.serialized();
             return result;
         }
         var notLoadable = (TaskReply.NotLoadable) reply;
-        ResultEntry result = failure(Kind.NOT_LOADABLE, notLoadable.detail());
+        TaskResultEntry result = failure(Kind.NOT_LOADABLE, notLoadable.detail());
         result.className = notLoadable.className();
         return result;
     }
 
     /** Creates the result of a task whose sandbox process died. */
-    ResultEntry death(String what, SandboxProcessDiedException death) {
-        ResultEntry result = failure(Kind.DIED, what + death.getMessage());
+    TaskResultEntry death(String what, SandboxProcessDiedException death) {
+        TaskResultEntry result = failure(Kind.DIED, what + death.getMessage());
         result.limit = death.limit().orElse(null);
         result.measured = death.isMeasured();
         result.signal = death.signal().orElse(null);
@@ -53,11 +53,8 @@ record ResultEntryFactory(TaskEntry task, String worker) {
     }
 
     /** Creates a result of the given kind that carries only a message. */
-    ResultEntry failure(Kind kind, @Nullable String message) {
-        var result = new ResultEntry();
-        result.job = task.job;
-        result.number = task.number;
-        result.kind = kind.toString();
+    TaskResultEntry failure(Kind kind, @Nullable String message) {
+        TaskResultEntry result = TaskResultEntry.of(task, kind);
         result.message = message;
         result.worker = worker;
         return result;

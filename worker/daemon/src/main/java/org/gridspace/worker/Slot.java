@@ -10,13 +10,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.OutputEntry;
-import org.gridspace.job.OwnerSecret;
-import org.gridspace.job.ResultEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry.Kind;
-import org.gridspace.job.ResultProof;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskResultEntry;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskReply;
 import org.gridspace.worker.sandbox.TaskRunner;
@@ -25,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs a worker's tasks one after another on a dedicated thread. */
 final class Slot implements Runnable {
     private static final Logger LOG = System.getLogger(Slot.class.getName());
-    private static final long NO_CHILD_PAUSE_MILLIS = 5_000;
+    private static final long PAUSE_MILLIS = 5_000;
+    private static final long RETRY_MILLIS = 1_000;
+    private static final long KEY_TIMEOUT_MILLIS = 5_000;
     private static final long REFUSAL_LEASE_MILLIS = 60_000;
 
     private final Context shared;
@@ -35,6 +36,7 @@ final class Slot implements Runnable {
      *
      * @param worker the worker's name, which is recorded in results
      * @param blockedTaskMonitor lets other tasks run while tasks are blocked
+     * @param overdueTasks keeps tasks from waiting behind a long one
      * @param committer commits finished tasks
      * @param usageMeter records task durations
      * @param answers an executor for blocking work, which writes the replies to tasks' requests
@@ -47,6 +49,7 @@ final class Slot implements Runnable {
             TaskOutputLog log,
             TaskOutcomeCounters counters,
             BlockedTaskMonitor blockedTaskMonitor,
+            OverdueTaskMonitor overdueTasks,
             TaskCommitter committer,
             UsageMeter usageMeter,
             Executor answers,
@@ -73,7 +76,8 @@ final class Slot implements Runnable {
         try {
             ending = process(task);
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) { // the slot must survive
-            LOG.log(Level.ERROR, "Unexpected error while handling a task", e);
+            LOG.log(Level.ERROR, "Unexpected error while handling a task; pausing for " + PAUSE_MILLIS + " ms", e);
+            shared.line().pause(PAUSE_MILLIS); // otherwise this worker would take the same task again at once
         } finally {
             leave(task, ending, System.nanoTime() - start);
         }
@@ -96,7 +100,7 @@ final class Slot implements Runnable {
 
     /** Runs or rejects the task, and returns the action that ends its task lease. */
     private Runnable process(LeasedTask task) throws InterruptedException {
-        TaskEntry entry = task.entry();
+        QueuedTaskEntry entry = task.entry();
         UUID jobId = entry.job;
         Integer number = task.rootTaskNumber();
         SpaceClient client = task.feed().client();
@@ -106,15 +110,29 @@ final class Slot implements Runnable {
         if (jobId == null || number == null) {
             return commitAction(task, null, REFUSAL_LEASE_MILLIS); // no master could retrieve its result
         }
-        Optional<String> refusal = task.java().admission().refusal(entry, task.owner() != null);
-        if (refusal.isPresent()) {
-            LOG.log(Level.WARNING, "Refusing task " + number + " of job " + jobId + ": " + refusal.get());
-            return commitAction(task, results(task).failure(Kind.REFUSED, refusal.get()), REFUSAL_LEASE_MILLIS);
-        }
         try {
             Optional<ActiveJob> job = task.feed().jobs().find(jobId);
             if (job.isEmpty()) {
                 return commitAction(task, null, REFUSAL_LEASE_MILLIS); // the job no longer exists
+            }
+            task.keepSubtaskEntry(job.get().resultLeaseMillis());
+            JobDescriptor card = job.get().card();
+            task.belongsTo(
+                    card,
+                    card.protocol()
+                            .key()
+                            .get(KEY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                            .orElse(null));
+            if (entry.count != null && !openBatch(task, job.get())) {
+                return commitAction(task, results(task).failure(Kind.FAILED, "malformed batch"), REFUSAL_LEASE_MILLIS);
+            }
+            shared.overdueTasks().wake();
+            Optional<String> refusal = entry.subtask != null && card.hasQuorum()
+                    ? Optional.of("a job with a quorum has no subtasks on other workers")
+                    : task.java().admission().refusal(entry, task.trust().isOwn());
+            if (refusal.isPresent()) {
+                LOG.log(Level.WARNING, "Refusing task " + number + " of job " + jobId + ": " + refusal.get());
+                return commitAction(task, results(task).failure(Kind.REFUSED, refusal.get()), REFUSAL_LEASE_MILLIS);
             }
             Long parent = entry.parent;
             if (parent != null) {
@@ -122,14 +140,28 @@ final class Slot implements Runnable {
             }
             return run(task, client, job.get());
         } catch (ExecutionException | TimeoutException e) {
-            LOG.log(Level.WARNING, "Space " + task.feed() + " does not respond; returning the task: " + e.toString());
+            LOG.log(
+                    Level.WARNING,
+                    "Giving a task of job " + jobId + " back to the queue, because space " + task.feed()
+                            + " or the job's master has not answered a request: " + e);
+            shared.line().pause(RETRY_MILLIS); // a denial comes at once, and this worker would take the task again
             return task::release;
         }
     }
 
+    private boolean openBatch(LeasedTask task, ActiveJob job) {
+        Optional<BatchProgress> batch =
+                BatchProgress.of(task.entry(), shared.worker(), job.resultLeaseMillis(), shared.counters());
+        batch.ifPresent(task::open);
+        return batch.isPresent();
+    }
+
     private Runnable run(LeasedTask task, SpaceClient client, ActiveJob job) throws InterruptedException {
         TaskRunnerProvider.Loan loan;
+        Supplier<InputProvider> inputs;
         try {
+            var listed = job.inputs(client, task.entry().inputs);
+            inputs = () -> shared.runners().inputs(client, job.id(), listed);
             loan = shared.runners().borrow(task, client, job);
         } catch (CodeCache.CodeUnavailableException e) {
             return commitAction(
@@ -141,29 +173,37 @@ final class Slot implements Runnable {
         } catch (IOException e) {
             LOG.log(
                     Level.ERROR,
-                    "Cannot start a sandbox process; accepting no tasks for " + NO_CHILD_PAUSE_MILLIS + " ms: "
-                            + e.toString());
-            shared.line().pause(NO_CHILD_PAUSE_MILLIS);
+                    "Cannot start a sandbox process; accepting no tasks for " + PAUSE_MILLIS + " ms: " + e.toString());
+            shared.line().pause(PAUSE_MILLIS);
             return task::release;
         }
         try {
-            return task.begin(loan.runner()) ? runIn(loan.runner(), task, client, job) : actionForStopped(task);
+            return task.begin(loan.runner()) ? runIn(loan.runner(), task, client, job, inputs) : actionForStopped(task);
         } finally {
             loan.giveBack().run();
             job.use();
         }
     }
 
-    private Runnable runIn(TaskRunner child, LeasedTask task, SpaceClient client, ActiveJob job)
+    private Runnable runIn(
+            TaskRunner child, LeasedTask task, SpaceClient client, ActiveJob job, Supplier<InputProvider> inputs)
             throws InterruptedException {
-        ResultEntry result = resultIn(child, task, client, job);
+        TaskResultEntry result;
+        do {
+            result = resultIn(child, task, client, job, inputs.get());
+            result.ranNanos = child.takeReportedNanos();
+        } while (task.advance(result));
+        if (task.stopped() == null) {
+            task.split(false); // before the task's own run time is read
+        }
         long nanos = task.ranNanos(System.nanoTime());
         shared.usageMeter().ended(job, nanos);
         if (task.end() == null) {
-            OwnerSecret owner = task.owner();
-            if (owner != null) { // proves to the master that its own user's worker produced the result
-                ResultProof.add(owner, result);
-            } else if (result.ranMillis == null) { // tells the master how much time it owes
+            if (task.isBatchOver()) {
+                return () -> shared.committer().finishBatch(task);
+            }
+            result.ranNanos = BatchProgress.isPlain(result) && task.hasRunInIsolation() ? result.ranNanos : null;
+            if (!task.trust().isOwn() && result.ranMillis == null) { // tells the master how much time it owes
                 result.ranMillis = TimeUnit.NANOSECONDS.toMillis(nanos);
             }
             return commitAction(task, result, job.resultLeaseMillis());
@@ -172,18 +212,24 @@ final class Slot implements Runnable {
         return actionForStopped(task);
     }
 
-    private ResultEntry resultIn(TaskRunner child, LeasedTask task, SpaceClient client, ActiveJob job)
+    private TaskResultEntry resultIn(
+            TaskRunner child, LeasedTask task, SpaceClient client, ActiveJob job, InputProvider inputs)
             throws InterruptedException {
-        byte[] bytes = task.entry().task;
         boolean ended = false;
         try {
+            task.runAhead(child);
+            byte[] bytes = task.entry().task;
             OutputForwarder outputForwarder =
                     new OutputForwarder(task.entry(), shared.worker(), reader(task, client, job));
             task.printsTo(outputForwarder);
             BlockedTaskDetector blockDetector = shared.blockedTaskMonitor().begins(task, child);
-            var parts = new ResultAssembler(client.pieces(), shared.answers(), task.entry().subtask != null);
+            var parts = new ResultAssembler(
+                    client.pieces(),
+                    shared.answers(),
+                    task.entry().subtask != null,
+                    task.trust().key());
             try {
-                TaskGateway gateway = gateway(task, client, job, outputForwarder, blockDetector, parts);
+                TaskGateway gateway = gateway(task, client, job, inputs, outputForwarder, blockDetector, parts);
                 TaskReply reply = child.run(bytes == null ? new byte[0] : bytes, gateway);
                 ended = true;
                 return results(task).of(reply, parts);
@@ -212,6 +258,7 @@ final class Slot implements Runnable {
             LeasedTask task,
             SpaceClient client,
             ActiveJob job,
+            InputProvider inputs,
             OutputForwarder outputForwarder,
             BlockedTaskDetector blockDetector,
             ResultAssembler parts) {
@@ -222,7 +269,7 @@ final class Slot implements Runnable {
                 () -> task.openScope(job.resultLeaseMillis()),
                 reading -> shared.runners().read(client, reading),
                 new SubtaskManager(task, client, shared.line()),
-                shared.runners().inputs(client, job.id()),
+                inputs,
                 parts,
                 outputForwarder,
                 blockDetector,
@@ -233,7 +280,7 @@ final class Slot implements Runnable {
         return new OutputForwarder.Destination() {
             @Override
             public CompletableFuture<Boolean> isWantedByMaster() {
-                return job.wantsOutput(client);
+                return task.awaitOwnLease() ? job.wantsOutput(client) : CompletableFuture.completedFuture(false);
             }
 
             @Override
@@ -269,7 +316,11 @@ final class Slot implements Runnable {
         };
     }
 
-    private Runnable commitAction(LeasedTask task, @Nullable ResultEntry result, long leaseMillis) {
+    /** Blocks if the task still needs a lease of its own. */
+    private Runnable commitAction(LeasedTask task, @Nullable TaskResultEntry result, long leaseMillis) {
+        if (result != null && !task.awaitOwnLease()) {
+            return actionForStopped(task);
+        }
         return () -> shared.committer().finish(task, result, leaseMillis);
     }
 }

@@ -3,30 +3,39 @@ package org.gridspace.worker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.gridspace.client.Held;
-import org.gridspace.client.PendingMatch;
 import org.gridspace.client.Query;
+import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.job.ControlEntry;
-import org.gridspace.job.LaterTaskEntry;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskQueues;
+import org.gridspace.keys.Identity;
 import org.gridspace.task.TaskAttempt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes tasks from one space, keeping one take outstanding for each task that the worker has capacity for. If the
- * connection is lost, the space's tasks are dropped and the feed tries to reconnect every second for as long as a
+ * Takes tasks from one space for this worker. The worker's free capacity is filled in this order:
+ *
+ * <ol>
+ *   <li>If blocked tasks use up the regular capacity, a task of another job runs in the capacity that the
+ *       {@link TaskQueue} reserves for this case.
+ *   <li>If the {@link FairShareScheduler} has tasks to choose from, it selects the next one. The {@link JobWatcher}
+ *       informs the scheduler of competing jobs, and of tasks outside the open queue (the queue that any worker may
+ *       use).
+ *   <li>Otherwise, blocking take requests wait on the open queue: one for each further task that the worker can accept,
+ *       and one for each additional JDK.
+ * </ol>
+ *
+ * <p>If the connection is lost, the space's tasks are dropped and the feed tries to reconnect every second for as long as a
  * tracker lists the space. Thread-safe.
  */
 final class SpaceTaskFeed {
@@ -37,21 +46,24 @@ final class SpaceTaskFeed {
     private static final String DENIED = "does not permit this worker to run its tasks";
     private static final String FULL = "refuses this worker's requests for tasks";
 
+    private static final int MAX_EXCLUDED_JOBS = 16;
+
+    private final Identity identity;
+    private final String worker;
     private final TaskQueue line;
-    private final TaskJdk usual;
-    private final @Nullable Query<LaterTaskEntry> wanted;
-    private final List<SecondaryTaskFeed<?>> later;
-    private final ReservedCapacityFeed guests;
     private final TaskLeasePolicy leasePolicy;
     private final JobWatcher.@Nullable Context sharing;
     private final List<TaskJdk> javas;
     private final ActiveJobRegistry jobs;
-    private final Set<PendingMatch<Held<LaterTaskEntry>>> pendingTakes =
-            new LinkedHashSet<>(); // guarded by this, as are all below
-    private SpaceAddress address;
+    private final WaitingTakes guestTakes;
+    private final WaitingTakes usualTakes;
+    private final List<WaitingTakes> laterTakes;
+
+    private Set<UUID> saturatingJobs = Set.of(); // guarded by guestTakes
+    private SpaceAddress address; // guarded by this, as are all below
     private @Nullable SpaceClient client;
     private @Nullable JobWatcher board;
-    private int reserved; // takes that are about to be sent
+
     private long triedAtNanos;
     private boolean connecting;
     private String lastWarning = "";
@@ -61,31 +73,38 @@ final class SpaceTaskFeed {
      * Creates a feed for one space.
      *
      * @param onOver called when this worker no longer tracks a job
-     * @param usual the default Java, on which most tasks run
-     * @param later newer JDKs, for tasks that are compiled for them
-     * @param sharing the objects for fair sharing, or null to take tasks in arrival order
+     * @param worker this worker's ID
+     * @param javas the worker's Java installations, the default one first
+     * @param sharing the objects for fair sharing, or null to take only tasks of the open queue, in arrival order
      */
     SpaceTaskFeed(
-            SpaceAddress address,
+            RemoteSpace space,
+            String worker,
             TaskQueue line,
             Consumer<ActiveJob> onOver,
-            TaskJdk usual,
-            List<AlternateJdk> later,
+            List<TaskJdk> javas,
             TaskLeasePolicy leasePolicy,
             JobWatcher.@Nullable Context sharing) {
-        this.usual = usual;
-        this.wanted = usual.query().orElse(null);
-        this.later = TaskQuery.secondary(usual, later).stream()
-                .<SecondaryTaskFeed<?>>map(kind -> new SecondaryTaskFeed<>(this, kind))
-                .toList();
-        this.javas = Stream.concat(Stream.of(usual), later.stream()).toList();
-        this.sharing = sharing;
-        this.guests = new ReservedCapacityFeed(this, usual::query, usual, line, leasePolicy.longest());
-        this.address = address;
+        this.address = space.address();
+        this.identity = space.identity();
+        this.worker = worker;
         this.line = line;
-        this.jobs = new ActiveJobRegistry(this, line, onOver);
+        this.javas = javas;
         this.leasePolicy = leasePolicy;
+        this.sharing = sharing;
+        this.jobs = new ActiveJobRegistry(this, line, javas.get(0).admission().secret(), onOver);
+        this.guestTakes = new WaitingTakes(this, javas.get(0), null, this::takenAsGuest);
+        this.usualTakes = takesOfOpenQueue(javas.get(0));
+        this.laterTakes = javas.stream().skip(1).map(this::takesOfOpenQueue).toList();
         this.triedAtNanos = System.nanoTime() - RETRY_NANOS;
+    }
+
+    private WaitingTakes takesOfOpenQueue(TaskJdk java) {
+        return new WaitingTakes(this, java, java.query(TaskQueues.OPEN, worker).orElse(null), this::taken);
+    }
+
+    String worker() {
+        return worker;
     }
 
     TaskLeasePolicy leasePolicy() {
@@ -141,7 +160,7 @@ final class SpaceTaskFeed {
         }
         SpaceClient fresh = null;
         try {
-            fresh = SpaceClient.connect(target);
+            fresh = SpaceClient.connect(target, identity);
             LOG.log(Level.INFO, "Taking tasks from space " + target);
         } catch (IOException | RuntimeException e) {
             warnOnce(UNREACHABLE, target, e);
@@ -177,84 +196,71 @@ final class SpaceTaskFeed {
 
     /** Starts or withdraws takes so that their number matches the free capacity of the task queue. */
     void adjust() {
-        List<PendingMatch<Held<LaterTaskEntry>>> surplus = new ArrayList<>();
-        SpaceClient at = null;
-        int missing = 0;
-        boolean isPicked = sharing != null && sharing.scheduler().hasChoice();
+        SpaceClient at;
         synchronized (this) {
-            int room = closed || isPicked ? 0 : Math.min(MAX_PENDING_TAKES, line.freeCapacity());
-            while (pendingTakes.size() > room) {
-                PendingMatch<Held<LaterTaskEntry>> one = pendingTakes.iterator().next();
-                pendingTakes.remove(one);
-                surplus.add(one);
-            }
-            if (client != null && !closed) {
-                at = client;
-                missing = Math.max(0, room - pendingTakes.size() - reserved);
-                reserved += missing;
-            }
+            at = closed ? null : client;
         }
-        surplus.forEach(PendingMatch::withdraw);
+        boolean isPicked = sharing != null && sharing.scheduler().hasChoice();
+        int room = at == null || isPicked ? 0 : Math.min(MAX_PENDING_TAKES, line.freeCapacity());
+        usualTakes.withdrawBeyond(room);
         if (at == null) {
             return;
         }
-        guests.adjust(at);
-        boolean hasRoom = !isPicked && line.freeCapacity() > 0;
-        if (hasRoom) { // takes are served in order, and there may be only one free slot
-            for (SecondaryTaskFeed<?> one : later) {
-                if (one.isFirst()) {
-                    one.ask(at);
-                }
-            }
+        adjustGuests(at);
+        // The take for a further JDK stays when the worker is full, so that it adds no cost to other tasks. Takes are
+        // served in order, so it goes first if its last task found no room.
+        for (WaitingTakes takes : laterTakes) {
+            takes.startUpTo(takes.wasRejected() ? Math.min(1, room) : 0, at);
         }
-        for (int i = 0; i < missing; i++) {
-            ask(at);
-        }
-        if (hasRoom) {
-            for (SecondaryTaskFeed<?> one : later) {
-                one.ask(at);
-            }
+        usualTakes.startUpTo(room, at);
+        for (WaitingTakes takes : laterTakes) {
+            takes.startUpTo(Math.min(1, room), at);
         }
     }
 
-    private void ask(SpaceClient at) {
-        long holdMillis = leasePolicy.leaseForAge(0);
-        PendingMatch<Held<LaterTaskEntry>> match =
-                wanted == null ? null : at.takeHeldBy(wanted, Long.MAX_VALUE, holdMillis);
-        synchronized (this) {
-            reserved--;
-            if (match == null) {
-                return;
+    /** The blocked tasks may never finish: their masters may have died, or they may be deadlocked. */
+    private void adjustGuests(SpaceClient at) {
+        Set<UUID> saturating = line.saturatingJobs();
+        synchronized (guestTakes) {
+            if (!saturating.equals(saturatingJobs)) {
+                saturatingJobs = saturating;
+                guestTakes.replaceQuery(queryExcept(saturating));
             }
-            pendingTakes.add(match);
         }
-        match.future().whenComplete((found, failure) -> answered(at, match, holdMillis, found, failure));
+        guestTakes.startUpTo(1, at);
     }
 
-    private void answered(
-            SpaceClient at,
-            PendingMatch<Held<LaterTaskEntry>> match,
-            long holdMillis,
-            @Nullable Optional<Held<LaterTaskEntry>> found,
-            @Nullable Throwable failure) {
-        synchronized (this) {
-            pendingTakes.remove(match);
+    private @Nullable Query<QueuedTaskEntry> queryExcept(Set<UUID> excluded) {
+        if (excluded.isEmpty() || excluded.size() > MAX_EXCLUDED_JOBS) {
+            return null;
         }
-        if (failure instanceof RequestRefused) { // still connected: running tasks continue and the heartbeat retries
+        Optional<Query<QueuedTaskEntry>> query = javas.get(0).query(TaskQueues.OPEN, worker);
+        for (UUID job : excluded) {
+            query = query.map(all -> all.where("job").isNot(job));
+        }
+        return query.orElse(null);
+    }
+
+    private boolean takenAsGuest(LeasedTask task) {
+        boolean fits = line.offerGuest(task);
+        if (!fits) {
+            task.release();
+        }
+        return fits;
+    }
+
+    private void withdrawTakes() {
+        guestTakes.withdrawBeyond(0);
+        usualTakes.withdrawBeyond(0);
+        laterTakes.forEach(takes -> takes.withdrawBeyond(0));
+    }
+
+    /** Handles a take that has failed. After a refusal, running tasks continue and the heartbeat asks again. */
+    void takeFailed(SpaceClient at, Throwable failure) {
+        if (failure instanceof RequestRefused) {
             warnOnce(RequestRefused.denialOf(failure) == null ? FULL : DENIED, at.address(), failure);
-        } else if (failure != null) {
+        } else {
             onConnectionLost(at, failure);
-        } else if (found != null && found.isPresent()) {
-            var task = new LeasedTask(this, found.get(), found.get().entry().asTask(), usual);
-            task.heldFor(holdMillis);
-            taken(task);
-        }
-    }
-
-    /** Logs a warning if a secondary feed's take failed for lack of permission. */
-    void warnIfDenied(SpaceClient at, @Nullable Throwable failure) {
-        if (failure != null && RequestRefused.denialOf(failure) != null) {
-            warnOnce(DENIED, at.address(), failure);
         }
     }
 
@@ -267,8 +273,7 @@ final class SpaceTaskFeed {
         if (fits) {
             adjust(); // with many slots, not all takes are outstanding at once
         } else {
-            task.release(); // surplus from several spaces or JDKs, or from a take whose withdrawal
-            // was still in flight
+            task.release(); // from several spaces or JDKs, or from a take that was being withdrawn
         }
         return fits;
     }
@@ -283,7 +288,6 @@ final class SpaceTaskFeed {
             client = null;
             at = address;
             triedAtNanos = System.nanoTime();
-            pendingTakes.clear();
         }
         if (!which.isClosed()) { // it may have been closed because this process is exiting
             warnOnce(UNREACHABLE, at, why);
@@ -293,8 +297,7 @@ final class SpaceTaskFeed {
                 task.stop(LeasedTask.StopReason.LOST);
             }
         }
-        later.forEach(SecondaryTaskFeed::stop);
-        guests.stop();
+        withdrawTakes();
         leaveBoard();
         jobs.forget();
         which.close();
@@ -311,9 +314,9 @@ final class SpaceTaskFeed {
     }
 
     /** Starts watching for the task's cancellation, and writes an entry that shows which worker is running the task. */
-    void watch(LeasedTask task, String worker) {
+    void watch(LeasedTask task) {
         SpaceClient at = client();
-        TaskEntry entry = task.entry();
+        QueuedTaskEntry entry = task.entry();
         if (at != null && entry.job != null && entry.number != null) {
             task.watchedBy(at.read(ControlEntry.cancelTask(entry.job, entry.number), Long.MAX_VALUE));
             ActiveJob job = jobs.known(entry.job);
@@ -330,10 +333,8 @@ final class SpaceTaskFeed {
         synchronized (this) {
             closed = true;
         }
-        later.forEach(SecondaryTaskFeed::stop);
-        guests.stop();
+        withdrawTakes();
         leaveBoard();
-        adjust();
     }
 
     /** Closes the session, which returns all tasks that are still leased through it to the space. */

@@ -8,15 +8,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import net.jini.core.entry.Entry;
-import org.gridspace.client.SpaceClient;
-import org.gridspace.job.LaterTaskEntry;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a warning to a job's output when all tasks that fit on this worker are blocked and no worker takes the job's
- * next task, which the blocked tasks may be waiting for. Confined to one thread.
+ * Warns in a job's output that the job may be stuck. This happens when this worker is full of blocked tasks and no
+ * worker takes the job's next task, which the blocked tasks may be waiting for. Confined to one thread.
  */
 final class StarvationDetector {
     /** The time for which the same task must stay at the head of the queue before the warning is written. */
@@ -53,7 +50,7 @@ final class StarvationDetector {
         for (LeasedTask task : stuck) {
             UUID job = task.entry().job;
             if (job != null && there.add(job)) {
-                jobs.compute(job, (id, last) -> check(task, id, last, stuck.size(), now));
+                jobs.compute(job, (id, last) -> check(task, last, stuck.size(), now));
             }
         }
         jobs.entrySet()
@@ -61,9 +58,9 @@ final class StarvationDetector {
                         job -> !there.contains(job.getKey()) && !job.getValue().isFresh(now));
     }
 
-    private static QueueState check(LeasedTask task, UUID job, @Nullable QueueState last, int size, long now) {
+    private static QueueState check(LeasedTask task, @Nullable QueueState last, int size, long now) {
         if (last == null) {
-            return new QueueState(now, "", next(task, job), false);
+            return new QueueState(now, "", next(task), false);
         }
         if (last.isWarned || !last.now.isDone()) {
             return last;
@@ -73,9 +70,7 @@ final class StarvationDetector {
             task.remark(warningText(size, found));
             return new QueueState(now, found, last.now, true);
         }
-        return now - last.askedAtNanos < WARNING_DELAY_NANOS
-                ? last
-                : new QueueState(now, found, next(task, job), false);
+        return now - last.askedAtNanos < WARNING_DELAY_NANOS ? last : new QueueState(now, found, next(task), false);
     }
 
     private static String warningText(int size, String next) {
@@ -85,21 +80,13 @@ final class StarvationDetector {
     }
 
     /** Returns the display name of the oldest queued task, or an empty string if there is none or the query fails. */
-    private static CompletableFuture<String> next(LeasedTask task, UUID job) {
-        SpaceClient client = task.feed().client();
-        if (client == null) {
-            return CompletableFuture.completedFuture("");
-        }
-        var template = new TaskEntry();
-        template.job = job;
-        return client.readIfExists(task.asSameEntryType(template), 0)
-                .future()
+    private static CompletableFuture<String> next(LeasedTask task) {
+        return task.nextInQueue()
                 .handle((found, failure) ->
                         failure == null ? found.map(StarvationDetector::name).orElse("") : "");
     }
 
-    private static String name(Entry found) {
-        TaskEntry next = found instanceof LaterTaskEntry later ? later.asTask() : (TaskEntry) found;
+    private static String name(QueuedTaskEntry next) {
         return next.subtask == null ? "task " + next.number : "subtask " + next.subtask;
     }
 }

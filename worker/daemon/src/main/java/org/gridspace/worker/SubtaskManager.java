@@ -5,7 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.StandingLock;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.vocabulary.RequestLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,12 +19,11 @@ final class SubtaskManager {
     /** Maximum nesting depth of subtasks. A parent must run any deeper subtask itself. */
     static final int MAX_DEPTH = 100;
 
-    private static final int CLEAR_BATCH_SIZE = 1_000;
     private static final String LOCK = "subtasks of ";
 
     private final LeasedTask held;
-    private final TaskEntry parent;
-    private final TaskAdmissionPolicy admission;
+    private final QueuedTaskEntry parent;
+
     private final @Nullable SpaceClient client;
     private final TaskQueue line;
     private final long parentId = random();
@@ -32,7 +33,7 @@ final class SubtaskManager {
     SubtaskManager(LeasedTask parent, @Nullable SpaceClient client, TaskQueue line) {
         this.held = parent;
         this.parent = parent.entry();
-        this.admission = parent.java().admission();
+
         this.client = client;
         this.line = line;
     }
@@ -67,7 +68,8 @@ final class SubtaskManager {
         StandingLock own = livenessLock;
         if (own == null) {
             if (client == null) {
-                return CompletableFuture.failedFuture(new IllegalStateException("not connected to a space"));
+                return CompletableFuture.failedFuture(
+                        new IllegalStateException("cannot handle the subtask: the worker is not connected to a space"));
             }
             line.parentBegins().forEach(LeasedTask::release);
             own = parentLock(client, parentId);
@@ -81,25 +83,21 @@ final class SubtaskManager {
 
     /** Creates the entry for a new subtask. */
     Subtask make(byte[] task) {
-        long number = random() & -2 | (held.isLater() ? 1 : 0);
-        return new Subtask(held.asSameEntryType(entry(task, number)), number);
+        long number = random() | 1; // never 0, which tells a task that its subtask was not written
+        return new Subtask(entry(task, number), number);
     }
 
-    private TaskEntry entry(byte[] task, long number) {
-        var entry = new TaskEntry();
-        entry.job = parent.job;
+    private QueuedTaskEntry entry(byte[] task, long number) {
+        QueuedTaskEntry entry = parent.withoutTask();
+        entry.queue = held.subtaskQueue();
         entry.root = parent.root == null ? parent.number : parent.root;
         entry.subtask = number;
         entry.parent = parentId;
         entry.depth = depth() + 1;
-        entry.owner = parent.owner;
-        entry.sandbox = parent.sandbox;
-        entry.runsAtOs = parent.runsAtOs;
-        entry.runsAtJvm = parent.runsAtJvm;
-        entry.runsAtProcess = parent.runsAtProcess;
-        entry.code = parent.code;
+
         entry.task = task;
-        admission.prove(entry, parent);
+        JobKey key = held.trust().key();
+        entry.proof = key == null ? null : key.proof(entry);
         return entry;
     }
 
@@ -112,16 +110,20 @@ final class SubtaskManager {
         }
     }
 
-    /** Removes unstarted subtasks from the space. A worker that took one would only find that its parent has ended. */
+    /**
+     * Removes unstarted subtasks from the space. A worker that took one would only find that its parent has ended. A
+     * lender may do this only until the parent is committed, so the first request takes as many as possible.
+     */
     private void clear() {
         if (client == null) {
             return;
         }
-        var template = new TaskEntry();
+        var template = new QueuedTaskEntry();
         template.job = parent.job;
         template.parent = parentId;
-        client.clear(held.asSameEntryType(template), CLEAR_BATCH_SIZE).whenComplete((taken, failure) -> {
-            if (failure == null && taken > 0) {
+        template.queue = held.subtaskQueue();
+        client.clear(template, RequestLimits.BATCH_ENTRIES).whenComplete((taken, failure) -> {
+            if (failure == null && taken == RequestLimits.BATCH_ENTRIES) {
                 clear();
             }
         });

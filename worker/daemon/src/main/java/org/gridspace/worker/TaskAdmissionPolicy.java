@@ -9,20 +9,19 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
 import org.gridspace.disk.Os;
-import org.gridspace.job.JobEntry;
 import org.gridspace.job.OfferedJava;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.SandboxDemand;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.job.ThanksEntry;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which users' tasks a worker accepts. Below the full sandbox level, untrusted tasks are accepted only if the
- * level was set explicitly ({@link WorkerConfig#sandbox}). Otherwise the worker asks the space only for tasks that name
- * its own user as their owner, and runs only those that are authenticated by that user's secret. Immutable,
- * thread-safe.
+ * level was set explicitly ({@link WorkerConfig#sandbox}). If untrusted tasks are not accepted, the worker asks the
+ * space only for tasks that name its own user as their owner, and runs only the tasks that prove this ownership.
+ * Immutable, thread-safe.
  */
 final class TaskAdmissionPolicy {
     private static final Logger LOG = System.getLogger(TaskAdmissionPolicy.class.getName());
@@ -138,6 +137,12 @@ final class TaskAdmissionPolicy {
         return isAlone;
     }
 
+    /** Returns the secret of this worker's user, or null if there is none. */
+    @Nullable
+    OwnerSecret secret() {
+        return secret;
+    }
+
     /** Returns the owner ID that this user's job entries carry, or an empty string if it is unknown. */
     String owner() {
         return secret == null ? "" : secret.owner();
@@ -149,20 +154,15 @@ final class TaskAdmissionPolicy {
     }
 
     /** Returns the template for taking tasks from a space, or empty if no task can be accepted. */
-    Optional<TaskEntry> template() {
+    Optional<QueuedTaskEntry> template() {
         if (!acceptsUntrusted && secret == null) {
             return Optional.empty();
         }
-        var template = new TaskEntry();
+        var template = new QueuedTaskEntry();
         // Where no other owner's tasks are expected, refusing them is cheaper than matching on the owner.
         template.owner = acceptsUntrusted || isAlone || secret == null ? null : secret.owner();
         template.offer(level);
         return Optional.of(template);
-    }
-
-    /** Returns whether this worker's user wrote the task. */
-    boolean isOwn(TaskEntry task) {
-        return secret != null && secret.isProvenBy(task);
     }
 
     /** Returns whether this worker's user issued the entry. */
@@ -171,35 +171,20 @@ final class TaskAdmissionPolicy {
     }
 
     /** Returns whether tasks of the given job may run on this worker. */
-    boolean takes(JobEntry job) {
-        return (acceptsUntrusted || secret != null && secret.isProvenBy(job))
-                && SandboxDemand.of(String.valueOf(job.sandbox))
+    boolean takes(JobDescriptor job) {
+        return (acceptsUntrusted || job.protocol().isOwn())
+                && SandboxDemand.of(String.valueOf(job.spec().sandbox))
                         .filter(demand -> demand.isMetBy(level))
                         .isPresent();
-    }
-
-    /** Returns the secret of this worker's user if that user wrote the task, otherwise null. */
-    @Nullable
-    OwnerSecret ownerOf(TaskEntry task) {
-        return isOwn(task) ? secret : null;
-    }
-
-    /**
-     * Adds the owner's proof to a subtask if its parent task has a valid proof, since both then belong to this user.
-     */
-    void prove(TaskEntry task, TaskEntry parent) {
-        if (isOwn(parent) && secret != null) {
-            task.proof = secret.proof(task);
-        }
     }
 
     /**
      * Returns why a task that matched the template must not run on any worker (it is forged or malformed), or empty if
      * it may run.
      *
-     * @param isOwn the result of {@link #isOwn} for the task
+     * @param isOwn whether this worker's owner has provably written the task
      */
-    Optional<String> refusal(TaskEntry task, boolean isOwn) {
+    Optional<String> refusal(QueuedTaskEntry task, boolean isOwn) {
         if (task.task == null || task.code == null || task.owner == null || task.sandbox == null) {
             return Optional.of("the task's entry is incomplete");
         }

@@ -8,11 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.gridspace.client.HoldLost;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.job.ResultEntry;
 import org.gridspace.job.ResultEntry.Kind;
+import org.gridspace.job.TaskResultEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +42,20 @@ final class TaskCommitter {
     }
 
     /** Atomically removes the task from the space and writes its result. */
-    void finish(LeasedTask task, @Nullable ResultEntry result, long leaseMillis) {
+    void finish(LeasedTask task, @Nullable TaskResultEntry result, long leaseMillis) {
+        finish(task, result, () -> commit(task, result, leaseMillis));
+    }
+
+    /** Atomically removes a batch from the space and writes the values of its finished tasks. */
+    void finishBatch(LeasedTask batch) {
+        finish(batch, null, batch::commitBatch);
+    }
+
+    private void finish(LeasedTask task, @Nullable TaskResultEntry result, Supplier<CompletableFuture<Void>> commit) {
         SpaceClient client = task.feed().client();
         inFlight.acquireUninterruptibly();
         Optional<Kind> kind = result == null ? Optional.empty() : Kind.of(result.kind);
-        commit(task, result, leaseMillis).whenComplete((done, failure) -> {
+        commit.get().whenComplete((done, failure) -> {
             inFlight.release();
             if (failure == null) {
                 kind.ifPresent(counters::ended);
@@ -64,7 +74,7 @@ final class TaskCommitter {
      * Commits the result. If the result cannot be encoded as an entry, commits a failure that says so instead. Never
      * throws.
      */
-    private CompletableFuture<Void> commit(LeasedTask task, @Nullable ResultEntry result, long leaseMillis) {
+    private CompletableFuture<Void> commit(LeasedTask task, @Nullable TaskResultEntry result, long leaseMillis) {
         CompletableFuture<Void> committed;
         try {
             committed = task.commit(result == null ? List.of() : List.of(result), leaseMillis);
@@ -76,7 +86,7 @@ final class TaskCommitter {
                 : CompletableFuture.failedFuture(failure));
     }
 
-    private ResultEntry unwritable(LeasedTask task, Throwable why) {
+    private TaskResultEntry unwritable(LeasedTask task, Throwable why) {
         return new ResultEntryFactory(task.entry(), worker)
                 .failure(Kind.FAILED, "the task's result cannot be written to the space: " + why.getMessage());
     }

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.RequestCategory;
 import org.gridspace.client.ScopedSession;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapReading;
@@ -135,7 +135,7 @@ final class TaskGateway implements TaskRequestHandler {
     @Override
     public void onRequest(byte[] frame) throws BadFrameException {
         if (frame.length > MAX_REQUEST) {
-            throw new BadFrameException("oversized request of " + frame.length + " bytes");
+            throw new BadFrameException("the task sent an oversized request of " + frame.length + " bytes");
         }
         Request request = decoded(frame);
         if (request instanceof PieceRequest.OpenInput wanted) {
@@ -171,8 +171,8 @@ final class TaskGateway implements TaskRequestHandler {
 
     @Override
     public void onSubtask(long asked, byte[] task) throws BadFrameException {
-        if (task.length > TaskEntry.MAX_BYTES) {
-            throw new BadFrameException("oversized subtask of " + task.length + " bytes");
+        if (task.length > QueuedTaskEntry.MAX_BYTES) {
+            throw new BadFrameException("the task sent an oversized subtask of " + task.length + " bytes");
         }
         pause(rateLimiter.asked(task.length, System.nanoTime()));
         enter(asked, RequestCategory.REQUEST);
@@ -212,11 +212,11 @@ final class TaskGateway implements TaskRequestHandler {
     private static Request decoded(byte[] frame) throws BadFrameException {
         try {
             if (frame.length <= LENGTH_BYTES || lengthOf(frame) != frame.length - LENGTH_BYTES) {
-                throw new BadFrameException("request with an incorrect length");
+                throw new BadFrameException("the task sent a request with an incorrect length");
             }
             List<Request> read = RequestCodec.read(new WireReader(frame, LENGTH_BYTES, frame.length - LENGTH_BYTES));
             if (read.size() != 1) {
-                throw new BadFrameException("batched requests are not allowed");
+                throw new BadFrameException("the task sent several requests in one message, which is not allowed");
             }
             return read.get(0);
         } catch (WireFormatException | IllegalArgumentException e) {
@@ -271,7 +271,7 @@ final class TaskGateway implements TaskRequestHandler {
             awaitAnswered(left);
         }
         if (open.putIfAbsent(asked, category) != null) {
-            throw new BadFrameException("two concurrent requests with the same sequence number");
+            throw new BadFrameException("the task sent two concurrent requests with the same sequence number");
         }
     }
 
@@ -292,7 +292,7 @@ final class TaskGateway implements TaskRequestHandler {
             TimeUnit.NANOSECONDS.timedWait(this, nanos);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new BadFrameException("request received while the sandbox process is being stopped");
+            throw new BadFrameException("the task sent a request while its sandbox process is being stopped");
         }
     }
 

@@ -3,9 +3,8 @@ package org.gridspace.worker;
 import java.io.IOException;
 import java.util.Optional;
 import org.gridspace.client.Query;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OfferedJava;
-import org.gridspace.job.TaskJava;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.worker.sandbox.Sandbox;
 
 /**
@@ -36,31 +35,25 @@ interface TaskJdk {
     Sandbox sandbox() throws IOException;
 
     /**
-     * Returns the query for tasks that are shipped with their program's class path, or empty if no task can be accepted
-     * or this Java is unusable.
+     * Returns the query for the tasks in a queue that this Java can run and that do not avoid the given worker. Returns
+     * empty if no task can be accepted.
      */
-    default Optional<Query<LaterTaskEntry>> query() {
-        return query(TaskJava.WITH_PROGRAM);
-    }
-
-    /** Returns the query for tasks from masters of the previous release, excluding tasks that every worker can run. */
-    default Optional<Query<LaterTaskEntry>> previousReleaseQuery() {
-        return query(0);
-    }
-
-    private Optional<Query<LaterTaskEntry>> query(int more) {
-        return isUsable()
-                ? admission().template().map(template -> {
-                    boolean isOne = from() == feature(); // equality matches faster than a range
-                    Query<LaterTaskEntry> all = Query.like(LaterTaskEntry.of(template, isOne ? more + from() : null));
-                    return isOne ? all : all.where("java").between(more + from(), more + feature());
-                })
-                : Optional.empty();
+    default Optional<Query<QueuedTaskEntry>> query(String queue, String worker) {
+        return admission().template().map(template -> {
+            boolean isOne = from() == feature(); // equality matches faster than a range
+            template.queue = queue;
+            template.java = isOne ? from() : null;
+            Query<QueuedTaskEntry> all = Query.like(template).where("avoids").isNot(worker);
+            return isOne ? all : all.where("java").between(from(), feature());
+        });
     }
 
     /** Returns the description of this Java for the worker's registration, or empty if it runs no tasks. */
     default Optional<OfferedJava> offer() {
-        return query().map(any -> admission().offer(feature()));
+        return admission()
+                .template()
+                .filter(any -> isUsable())
+                .map(any -> admission().offer(feature()));
     }
 
     /** The Java that this worker was started with. It runs tasks compiled for its version or an earlier one. */
@@ -72,7 +65,7 @@ interface TaskJdk {
 
         @Override
         public int from() {
-            return LaterTaskEntry.USUAL;
+            return QueuedTaskEntry.OLDEST_JAVA;
         }
 
         @Override

@@ -20,6 +20,11 @@ final class TaskOutcomeCounters {
         }
     }
 
+    /** Counts the tasks of a batch. */
+    void returned(int tasks) {
+        done.add(tasks);
+    }
+
     void lost() {
         lost.increment();
     }

@@ -24,13 +24,17 @@ import java.util.stream.Stream;
  *
  * <p>A running task that is blocked on other tasks does not need its slot, so another task runs in its place if memory
  * allows. When the blocked task resumes, there are more running tasks than slots, and no task starts until the number
- * has dropped. Some capacity is reserved for guest tasks, which are tasks of jobs other than those whose blocked tasks
- * use up the remaining capacity.
+ * of running tasks has dropped. The blocked tasks of some jobs may use up all regular capacity. Some extra capacity is
+ * therefore reserved for the tasks of other jobs, which are called guest tasks.
  */
 final class TaskQueue {
     private static final int PREFETCH_PER_SLOT = 4;
-    private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long MAX_QUEUED_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** The most work that is prefetched for a slot. It covers a round trip to a distant space. */
+    private static final long PREFETCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(35);
+    private static final long MAX_QUEUED_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
     private final int slots;
     private final int maxRunning;
@@ -47,6 +51,7 @@ final class TaskQueue {
     private int running; // guarded by lock; includes blocked tasks
     private volatile int runLimit; // number of tasks that may run
     private volatile long typicalNanos = 2 * SHORT_NANOS;
+    private volatile boolean hasBatches; // whether the last finished entry was a batch of short tasks
     private volatile long closedUntilNanos = System.nanoTime();
     private volatile boolean closed;
     private volatile boolean suspended;
@@ -90,9 +95,10 @@ final class TaskQueue {
             return 0;
         }
         int now = runLimit;
-        boolean ahead =
-                prefetches && typicalNanos < SHORT_NANOS && parents.get() == 0 && (now == slots || now < maxRunning);
-        return ahead ? now + slots * PREFETCH_PER_SLOT : now;
+        long typical = Math.max(1, typicalNanos);
+        boolean areShort = hasBatches || typical < SHORT_NANOS;
+        boolean ahead = prefetches && areShort && parents.get() == 0 && (now == slots || now < maxRunning);
+        return ahead ? now + slots * (int) Math.max(1, Math.min(PREFETCH_PER_SLOT, PREFETCH_NANOS / typical)) : now;
     }
 
     /** Returns how many more tasks may be taken. */
@@ -179,6 +185,7 @@ final class TaskQueue {
 
     /** Records that a slot has finished a task. */
     void done(LeasedTask task, long nanos) {
+        hasBatches = task.isBatch();
         typicalNanos = (typicalNanos * 7 + nanos) / 8;
         lock.lock();
         try {
@@ -276,10 +283,26 @@ final class TaskQueue {
             lock.unlock();
         }
         if (!leaving.isEmpty()) {
-            typicalNanos = Math.max(typicalNanos, 2 * SHORT_NANOS);
+            expectLongTasks();
         }
         leaving.forEach(this::leave);
         return leaving;
+    }
+
+    /** Returns whether the queue currently accepts more tasks than it can run. */
+    boolean isPrefetching() {
+        return capacity() > runLimit;
+    }
+
+    /** Stops prefetching until short tasks finish again. Removes and returns the queued tasks. */
+    List<LeasedTask> stopPrefetching() {
+        expectLongTasks();
+        return drain();
+    }
+
+    private void expectLongTasks() {
+        typicalNanos = Math.max(typicalNanos, 2 * SHORT_NANOS);
+        hasBatches = false;
     }
 
     /**
@@ -313,7 +336,7 @@ final class TaskQueue {
         return leaving;
     }
 
-    /** Stops accepting tasks for the given time, because this worker currently cannot start sandbox processes. */
+    /** Stops accepting tasks for the given time, because this worker currently cannot run them. */
     void pause(long millis) {
         closedUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     }

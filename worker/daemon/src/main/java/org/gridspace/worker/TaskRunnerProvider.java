@@ -12,8 +12,8 @@ import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskRunner;
 
 /**
- * Provides the runners that execute a worker's tasks, and their access to inputs and shared objects. Tasks run either
- * in sandbox processes ({@link JobProcessPool}) or on threads ({@link InProcessWorker}). Thread-safe.
+ * Provides the runners that execute a worker's tasks, and gives the tasks access to inputs and shared objects. Tasks
+ * run either in sandbox processes ({@link JobProcessPool}) or on threads ({@link InProcessWorker}). Thread-safe.
  */
 interface TaskRunnerProvider extends AutoCloseable {
     /** A runner that is borrowed for one task, and the action that returns it. */
@@ -29,7 +29,7 @@ interface TaskRunnerProvider extends AutoCloseable {
             throws InterruptedException, IOException, SandboxProcessDiedException, CodeCache.CodeUnavailableException;
 
     /** Returns the provider of a job's inputs for one task. */
-    InputProvider inputs(SpaceClient client, UUID job);
+    InputProvider inputs(SpaceClient client, UUID job, InputProvider.Lookup lookup);
 
     /** Reads a segment of shared objects from the space. */
     CompletableFuture<Reply> read(SpaceClient client, HeapReading reading);
@@ -49,8 +49,8 @@ interface TaskRunnerProvider extends AutoCloseable {
         return true;
     }
 
-    /** Returns the total size of the locally available inputs that have the given root hashes. */
-    default long bytesOf(Set<String> roots) {
+    /** Returns the total size of the locally available inputs that have one of the given fingerprints. */
+    default long bytesOf(Set<String> fingerprints) {
         return 0;
     }
 

@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.gridspace.job.Owner;
 import org.gridspace.job.ThanksEntry;
+import org.gridspace.keys.MemberCredentials;
 import org.gridspace.worker.share.UsageLedger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records in a worker's {@link UsageLedger} the CPU time that jobs use, and the time that other owners have contributed to
@@ -101,7 +103,7 @@ final class UsageMeter {
      * Credits the time in a {@link ThanksEntry} to the owner who contributed it. An entry counts only once, and only if
      * this worker's owner issued it.
      */
-    void creditThanks(ThanksEntry thanks, TaskAdmissionPolicy admission) {
+    void creditThanks(ThanksEntry thanks, TaskAdmissionPolicy admission, @Nullable MemberCredentials credentials) {
         long now = System.currentTimeMillis();
         countedThanks.values().removeIf(at -> now - at > 2 * ThanksEntry.LEASE_MILLIS);
         if (thanks.millis != null
@@ -110,7 +112,7 @@ final class UsageMeter {
                 && now - thanks.atMillis < 2 * ThanksEntry.LEASE_MILLIS
                 && admission.isOwn(thanks)
                 && countedThanks.putIfAbsent(ByteBuffer.wrap(thanks.proof), thanks.atMillis) == null) {
-            ledger.credit(Owner.of(thanks.giver).byKey(), thanks.millis, now);
+            ledger.credit(Owner.of(thanks.giver).byKey(credentials), thanks.millis, now);
             isChanged.set(true);
         }
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.disk.ControlGroup;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.keys.Identity;
 import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
@@ -77,7 +78,7 @@ public record WorkerConfig(
      */
     public static WorkerConfig draft(Path policy) {
         return new WorkerConfig(
-                GridNetwork.loopback(),
+                GridNetwork.loopback(Identity.ANONYMOUS),
                 policy,
                 Math.min(MAX_SLOTS, ControlGroup.availableProcessors()),
                 null,
@@ -90,14 +91,14 @@ public record WorkerConfig(
                 MachineSharingSettings.STANDARD);
     }
 
-    /** Returns a copy for the given network that uses this process's current secret file. */
+    /** Returns a copy for the given network that uses the secret file of the network's identity. */
     public WorkerConfig in(GridNetwork other) {
         return new WorkerConfig(
                 other,
                 policy,
                 slots,
                 sandbox,
-                OwnerSecret.defaultFile(),
+                OwnerSecret.file(other.identity()),
                 hold,
                 isHoldFixed,
                 memory,

@@ -12,16 +12,19 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.gridspace.client.SpaceAddress;
+import org.gridspace.client.RemoteSpace;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.vocabulary.DualClockTime;
 import org.gridspace.worker.share.UsageLedger;
 
 /**
- * Implements the task loop that all workers share, wherever their tasks run: takes tasks from spaces, renews their
- * leases and runs them in slots. Thread-safe.
+ * Implements the task loop that every kind of worker uses, with or without a sandbox. The loop takes tasks from spaces,
+ * renews their leases and runs them in slots. Thread-safe.
  */
 final class WorkerCore {
     /** Maximum number of extra tasks that may run in place of blocked tasks. */
@@ -48,6 +51,7 @@ final class WorkerCore {
     private final UsageMeter usageMeter;
     private final JobWatcher.Context sharing;
     private final TaskQueue line;
+    private final OverdueTaskMonitor overdueTasks;
     private final TaskRunnerProvider runners;
     private final ExecutorService answers;
     private final TaskOutcomeCounters counters = new TaskOutcomeCounters();
@@ -79,6 +83,7 @@ final class WorkerCore {
         this.line = line;
         this.runners = runners;
         this.answers = answers;
+        overdueTasks = new OverdueTaskMonitor(line, heartbeat, this::refill);
         usageMeter = new UsageMeter(worker.ledger, line, runners);
         sharing = new JobWatcher.Context(
                 new FairShareScheduler(line, worker.ledger, this::refill),
@@ -92,6 +97,7 @@ final class WorkerCore {
                 new TaskOutputLog(),
                 counters,
                 new BlockedTaskMonitor(line, heartbeat, this::grow),
+                overdueTasks,
                 new TaskCommitter(name, counters, answers),
                 usageMeter,
                 answers,
@@ -108,9 +114,20 @@ final class WorkerCore {
         return new TaskQueue(slots, slots + more - guests, guests, takesAhead);
     }
 
-    /** Creates an executor for blocking work. */
+    /**
+     * Creates an executor for blocking work. Replies and notifications can still arrive while the worker shuts down, so
+     * after that it runs each task on a thread of its own instead of rejecting it.
+     */
     static ExecutorService newBlockingExecutor() {
-        return Executors.newCachedThreadPool(DaemonThreads.named("gridspace-answers"));
+        ThreadFactory threads = DaemonThreads.named("gridspace-answers");
+        return new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                1,
+                TimeUnit.MINUTES,
+                new SynchronousQueue<>(),
+                threads,
+                (task, closed) -> threads.newThread(task).start());
     }
 
     void begin() {
@@ -124,18 +141,18 @@ final class WorkerCore {
     }
 
     /**
-     * Takes tasks for the given Java installations from the given spaces. A space that is no longer listed is served
+     * Takes tasks for the given Java installations, the default one first, from the given spaces. A space that is no longer listed is served
      * for as long as it stays connected.
      */
-    void serve(List<SpaceAddress> spaces, TaskJdk usual, List<AlternateJdk> later) {
-        for (SpaceAddress space : spaces) {
+    void serve(List<RemoteSpace> spaces, List<TaskJdk> javas) {
+        for (RemoteSpace space : spaces) {
             SpaceTaskFeed feed = feeds.computeIfAbsent(
-                    space.spaceId(),
-                    spaceId -> new SpaceTaskFeed(space, line, runners::end, usual, later, leasePolicy, sharing));
-            feed.listed(space);
+                    space.address().spaceId(),
+                    spaceId -> new SpaceTaskFeed(space, name, line, runners::end, javas, leasePolicy, sharing));
+            feed.listed(space.address());
             feed.connectIfDue(System.nanoTime());
         }
-        List<UUID> ids = spaces.stream().map(SpaceAddress::spaceId).toList();
+        List<UUID> ids = spaces.stream().map(space -> space.address().spaceId()).toList();
         feeds.entrySet().removeIf(feed -> {
             boolean gone = !ids.contains(feed.getKey()) && !feed.getValue().isConnected();
             if (gone) {
@@ -201,10 +218,12 @@ final class WorkerCore {
                 task.renewIfDue(moment);
                 task.sendOutput();
                 if (task.ranNanos(now) > WATCH_NANOS && task.isUnwatched()) {
-                    task.feed().watch(task, name);
+                    task.feed().watch(task);
                 }
             }
-            line.removeOverdue(now).forEach(LeasedTask::release);
+            if (line.size() > 0) {
+                overdueTasks.wake();
+            }
             if (now - jobsCheckedAtNanos > JOB_CHECK_NANOS) {
                 jobsCheckedAtNanos = now;
                 feeds.values().forEach(feed -> feed.jobs().check(now, JOB_IDLE_NANOS));
@@ -220,7 +239,7 @@ final class WorkerCore {
             slotThreads.ensureAtLeast(line.runLimit());
             refill();
         } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "A heartbeat failed; the worker continues", e);
+            LOG.log(Level.ERROR, "The worker's periodic heartbeat failed; it will be repeated", e);
         }
     }
 
@@ -236,7 +255,10 @@ final class WorkerCore {
             CompletableFuture.allOf(released.toArray(CompletableFuture[]::new))
                     .get(RELEASE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.log(Level.DEBUG, "Cannot release all tasks; their leases will expire", e);
+            LOG.log(
+                    Level.DEBUG,
+                    "Cannot return all of this worker's tasks to the space; other workers get them when their leases expire",
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

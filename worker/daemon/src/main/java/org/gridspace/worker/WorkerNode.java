@@ -10,18 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gridspace.child.image.Jdk;
-import org.gridspace.discovery.FoundSpace;
-import org.gridspace.discovery.GridDiscovery;
-import org.gridspace.discovery.GridMember;
+import org.gridspace.client.RemoteSpace;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.ProgramTravel;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OfferedJava;
 import org.gridspace.job.Owner;
 import org.gridspace.job.Share;
-import org.gridspace.job.WorkerProxy;
+import org.gridspace.job.TaskQueues;
+import org.gridspace.keys.MemberCredentials;
+import org.gridspace.keys.ServiceIds;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
@@ -49,7 +50,7 @@ public final class WorkerNode implements AutoCloseable {
      */
     private static final String MACHINE = "gridspace.machine";
 
-    private final UUID id = UUID.randomUUID();
+    private final UUID id;
     private final WorkerConfig config;
     private final Sandbox sandbox;
     private final TaskAdmissionPolicy admission;
@@ -60,19 +61,31 @@ public final class WorkerNode implements AutoCloseable {
     private final LedgerPersister ledgerPersister;
     private final Map<String, String> has;
     private final @Nullable IdleMonitor watch;
-    private final GridDiscovery discovery;
-    private final GridMember member;
+    private final WorkerPresence presence;
     private volatile String suspensionReason = "";
     private String busyReason; // guarded by this, as are all below
     private boolean isPaused;
     private boolean closed;
 
-    private WorkerNode(WorkerConfig config, SandboxProfile profile, Sandbox sandbox, @Nullable IdleMonitor watch) {
+    private WorkerNode(
+            WorkerConfig config,
+            SandboxProfile profile,
+            Sandbox sandbox,
+            @Nullable IdleMonitor watch,
+            Function<MemberInfo, WorkerPresence> join) {
+        id = newId(config.network().identity().credentials());
         this.watch = watch;
         this.busyReason = watch == null ? "" : "the machine has not been checked for activity yet";
         this.config = config;
         this.sandbox = sandbox;
         admission = TaskAdmissionPolicy.at(sandbox.level(), sandbox.containsUntrusted(), sandbox.missing(), config);
+        if (admission.acceptsUntrusted() && sandbox.level() == SandboxLevel.PROCESS) {
+            LOG.log(
+                    Level.WARNING,
+                    "--sandbox process runs the tasks of all users without isolation and does not enforce the policy:"
+                            + " every task can read and change this user's files and use the network."
+                            + " Remove the option unless you trust everyone who can submit jobs");
+        }
         TaskQueue line = WorkerCore.line(config.slots(), sandbox.maxProcesses(), true);
         ExecutorService answers = WorkerCore.newBlockingExecutor();
         processPool = new JobProcessPool(sandbox, line::runLimit, answers);
@@ -85,7 +98,8 @@ public final class WorkerNode implements AutoCloseable {
                 JobNeeds.LABELS,
                 String.join(",", config.lending().labels()),
                 Owner.ATTRIBUTE,
-                Owner.here(admission.owner()).told());
+                Owner.of(config.network().identity().credentials(), admission.owner())
+                        .told());
         core = new WorkerCore(
                 new WorkerCore.Identity(id.toString(), has, config.leasePolicy(profile), ledgerPersister.ledger()),
                 line,
@@ -93,8 +107,13 @@ public final class WorkerNode implements AutoCloseable {
                 answers);
         usual = new TaskJdk.DefaultJdk(admission, sandbox);
         later = AlternateJdk.select(Jdk.installed(), sandbox, config, this::announce);
-        discovery = GridDiscovery.open(config.network());
-        member = discovery.join(info(), new WorkerProxy(id, address()));
+        presence = join.apply(info());
+    }
+
+    /** Returns a new worker ID. In a secured grid, no other member can register it with a tracker in this one's place. */
+    private static UUID newId(@Nullable MemberCredentials keys) {
+
+        return keys == null ? UUID.randomUUID() : ServiceIds.newId(keys.member());
     }
 
     /**
@@ -113,6 +132,12 @@ public final class WorkerNode implements AutoCloseable {
      * Like {@link #start(WorkerConfig)}, but the worker starts {@linkplain #pause paused} if {@code isPaused} is true.
      */
     public static WorkerNode start(WorkerConfig config, boolean isPaused) throws PolicyProblem, IOException {
+        return start(config, isPaused, worker -> new TrackerPresence(config.network(), worker));
+    }
+
+    /** Starts a worker that joins its grid through {@code join}, which receives the worker's first description. */
+    static WorkerNode start(WorkerConfig config, boolean isPaused, Function<MemberInfo, WorkerPresence> join)
+            throws PolicyProblem, IOException {
         SandboxProfile profile = config.profile();
         RunConditions conditions = config.lending().conditions();
         IdleMonitor watch =
@@ -128,7 +153,7 @@ public final class WorkerNode implements AutoCloseable {
                         conditions.isIdleOnly() ? ProcessPriority.LOWEST : ProcessPriority.USUAL));
         WorkerNode node;
         try {
-            node = new WorkerNode(limitSlotsToMemory(config, sandbox), profile, sandbox, watch);
+            node = new WorkerNode(limitSlotsToMemory(config, sandbox), profile, sandbox, watch, join);
         } catch (RuntimeException e) {
             sandbox.close();
             throw e;
@@ -164,7 +189,7 @@ public final class WorkerNode implements AutoCloseable {
         }
         core.begin();
         if (admission.template().isPresent()) {
-            discovery.onSpaces(this::listed);
+            presence.onSpaces(this::listed);
         }
         LOG.log(Level.INFO, "Worker " + id + " started with " + config.slots() + " slots, " + sandbox.describe());
     }
@@ -225,7 +250,7 @@ public final class WorkerNode implements AutoCloseable {
 
     private synchronized void announce() {
         if (!closed) {
-            member.replace(info(), new WorkerProxy(id, address()), Map.of());
+            presence.announce(info());
         }
     }
 
@@ -238,6 +263,7 @@ public final class WorkerNode implements AutoCloseable {
         attributes.put("accepts", admission.acceptsUntrusted() ? "all" : "own");
         attributes.put("owner", admission.owner());
         attributes.put(ProgramTravel.ATTRIBUTE, ProgramTravel.WHOLE);
+        attributes.put(TaskQueues.ATTRIBUTE, TaskQueues.VERSION);
         attributes.put("missing", String.join("; ", sandbox.missing()));
         attributes.put(OfferedJava.ATTRIBUTE, javas());
         attributes.put("pid", String.valueOf(ProcessHandle.current().pid()));
@@ -268,9 +294,14 @@ public final class WorkerNode implements AutoCloseable {
         return sandbox.missing();
     }
 
+    /** Sets an action that runs whenever a task fails because it cannot find a file. */
+    void onMissingFile(Runnable action) {
+        sandbox.onMissingFile(action);
+    }
+
     /** Waits for the first registration with a tracker. */
     public boolean awaitRegistered(Duration timeout) throws InterruptedException {
-        return member.awaitRegistered(timeout);
+        return presence.awaitRegistered(timeout);
     }
 
     /** Returns the worker's statistics. */
@@ -278,8 +309,8 @@ public final class WorkerNode implements AutoCloseable {
         return core.stats(processPool.size());
     }
 
-    private void listed(List<FoundSpace> spaces) {
-        core.serve(spaces.stream().map(FoundSpace::address).toList(), usual, later);
+    private void listed(List<RemoteSpace> spaces) {
+        core.serve(spaces, Stream.concat(Stream.of(usual), later.stream()).toList());
     }
 
     /** Returns all tasks, stops the sandbox processes and leaves the grid, within 5 seconds. Idempotent. */
@@ -295,8 +326,7 @@ public final class WorkerNode implements AutoCloseable {
             watch.close();
         }
         core.stop();
-        member.close();
-        discovery.close();
+        presence.close();
         core.close();
         ledgerPersister.close();
         later.forEach(AlternateJdk::close);

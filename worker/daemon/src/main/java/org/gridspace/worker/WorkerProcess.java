@@ -2,7 +2,9 @@ package org.gridspace.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.net.URLDecoder;
 import java.nio.file.Path;
@@ -10,12 +12,17 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.ByteSizes;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.DurationParser;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.disk.Os;
 import org.gridspace.policy.PolicyLocator;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.worker.sandbox.SandboxLevel;
@@ -32,13 +39,16 @@ import org.jspecify.annotations.Nullable;
  *       because Windows garbles quotes and line breaks
  *   <li>{@code --slots N}, {@code --sandbox auto|LEVEL}, {@code --memory SIZE}, {@code --host ADDRESS} and
  *       {@code --hold SECONDS}
- *   <li>{@code --alone}: only the program that starts the worker submits tasks to it
+ *   <li>{@code --alone}: the worker serves only the program that starts it. It uses no tracker, but exchanges the
+ *       lines of {@link ParentProtocol} with the program, and implies {@code --until-eof}
+ *   <li>{@code --missing-file-notice TEXT}: a form-encoded notice to print when a task cannot find a file
  *   <li>{@code --until-eof}: exit at the end of standard input, so that the worker cannot outlive its parent process
  * </ul>
  *
  * <p>Prints {@code READY worker ID HOST:PID} once the worker is registered or registration has timed out. The exit code
  * is 2 for invalid arguments, 3 for an invalid policy and 1 for any other failure; the reason is printed as one line on
- * standard error.
+ * standard error. With {@code --alone}, a line {@code NOTICE TEXT} before {@code READY} tells the program why the sandbox
+ * level is lower than Linux allows.
  */
 public final class WorkerProcess {
     private static final Duration REGISTRATION = Duration.ofSeconds(5);
@@ -64,15 +74,22 @@ public final class WorkerProcess {
             err.println(e.getMessage());
             return 2;
         }
+        WorkerConfig config = arguments.config();
+        var space = new CompletableFuture<RemoteSpace>();
         WorkerNode node;
         try {
-            node = WorkerNode.start(arguments.config());
+            node = config.alone()
+                    ? WorkerNode.start(config, false, worker -> new EmbeddedWorkerPresence(out, space, worker))
+                    : WorkerNode.start(config);
         } catch (PolicyProblem e) {
             err.println(e.getMessage());
             return 3;
         } catch (IOException | RuntimeException e) {
             err.println(e.getMessage() == null ? e.toString() : e.getMessage());
             return 1;
+        }
+        if (config.alone()) {
+            printNotices(node, arguments.missingFileNotice(), out);
         }
         var over = new CountDownLatch(1);
         Runtime.getRuntime()
@@ -82,8 +99,9 @@ public final class WorkerProcess {
                             over.countDown();
                         },
                         "gridspace-worker-end"));
-        if (arguments.untilEof()) {
-            endWithInput();
+        if (arguments.untilEof() || config.alone()) {
+            readInput(address -> space.complete(
+                    new RemoteSpace(address, null, config.network().identity())));
         }
         node.awaitRegistered(REGISTRATION);
         out.println("READY worker " + node.id() + " " + node.address());
@@ -92,11 +110,23 @@ public final class WorkerProcess {
         return 0;
     }
 
-    private static void endWithInput() {
+    private static void printNotices(WorkerNode node, @Nullable String missingFile, PrintStream out) {
+        if (missingFile != null) {
+            node.onMissingFile(() -> out.println("NOTICE " + missingFile));
+        }
+        if (Os.isLinux() && node.sandboxLevel() != SandboxLevel.FULL) {
+            out.println("NOTICE Tasks run at sandbox level " + node.sandboxLevel() + " instead of full"
+                    + (node.sandboxLevel().isolated() ? "" : ", so they are not isolated from this machine") + ": "
+                    + String.join("; ", node.missing()));
+        }
+    }
+
+    /** Passes on the space that the parent process names, and exits at the end of the input. */
+    private static void readInput(Consumer<SpaceAddress> onSpace) {
         DaemonThreads.start("gridspace-parent-watch", () -> {
-            try {
-                while (System.in.read() >= 0) {
-                    continue; // discard the input and wait for EOF
+            try (var in = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
+                for (String line = in.readLine(); line != null; line = in.readLine()) {
+                    ParentProtocol.space(line).ifPresent(onSpace);
                 }
             } catch (IOException e) {
                 // treated as EOF
@@ -105,11 +135,13 @@ public final class WorkerProcess {
         });
     }
 
-    private record Arguments(WorkerConfig config, boolean untilEof) {
+    private record Arguments(
+            WorkerConfig config, boolean untilEof, @Nullable String missingFileNotice) {
         static Arguments parse(String[] args) {
             List<TrackerAddress> trackers = new ArrayList<>();
             Path policy = null;
             String rights = null;
+            String notice = null;
             String host = GridNetwork.LOOPBACK;
             Integer slots = null;
             SandboxLevel sandbox = null;
@@ -127,6 +159,7 @@ public final class WorkerProcess {
                     case "--policy" -> policy = PolicyLocator.path(value(args, ++i));
                     case "--rights" -> rights = value(args, ++i);
                     case "--encoded-rights" -> rights = URLDecoder.decode(value(args, ++i), UTF_8);
+                    case "--missing-file-notice" -> notice = URLDecoder.decode(value(args, ++i), UTF_8);
                     case "--host" -> host = value(args, ++i);
                     case "--slots" -> slots = Integer.valueOf(value(args, ++i));
                     case "--sandbox" -> sandbox = level(value(args, ++i));
@@ -142,10 +175,14 @@ public final class WorkerProcess {
             WorkerConfig config = WorkerConfig.of(network, policy).withSandbox(sandbox);
             config = slots == null ? config : config.withSlots(slots);
             config = hold == null ? config : config.withHold(hold);
-            config = memory == null ? config : config.withMemory(memory);
+            if (memory != null) {
+                config = config.withMemory(memory);
+            } else if (alone) { // The program has chosen the number of slots, so the memory limit must not reduce it.
+                config = config.withMemory(config.memory() * config.slots());
+            }
             config = rights == null ? config : config.withRights(rights);
             config = alone ? config.forOneProgram() : config;
-            return new Arguments(config, untilEof);
+            return new Arguments(config, untilEof, notice);
         }
 
         private static String value(String[] args, int i) {

@@ -16,7 +16,7 @@ class ArchitectureTest extends ArchitectureRules {
                 .haveFullyQualifiedName("java.io.ObjectInputStream")
                 .orShould()
                 .dependOnClassesThat()
-                .resideInAnyPackage("org.gridspace.code..", "org.gridspace.former..", "org.gridspace.grid..")
+                .resideInAnyPackage("org.gridspace.code..", "org.gridspace.grid..")
                 .check(classesToCheck());
     }
 }

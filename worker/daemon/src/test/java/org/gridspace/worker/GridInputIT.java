@@ -26,6 +26,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests sending input files from the master's disk to a sandboxed task. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -95,11 +97,15 @@ class GridInputIT {
         return bytes;
     }
 
-    @Test
-    void submit_resultThatFitsIntoNoEntry_comesBack() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void submit_resultThatFitsIntoNoEntry_comesBack(String inFiles) throws Exception {
         int length = 10 << 20;
+        System.setProperty("gridspace.local-results", inFiles);
         try (GridExecutor pool = grid.executor("results")) {
             assertThat(get(pool.submit(() -> random(length)))).isEqualTo(random(length));
+        } finally {
+            System.clearProperty("gridspace.local-results");
         }
     }
 

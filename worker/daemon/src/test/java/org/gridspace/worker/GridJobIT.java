@@ -26,19 +26,22 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
-import org.gridspace.code.TaskSerializer;
+import org.gridspace.code.BlobStore;
+import org.gridspace.code.PackedTask;
+import org.gridspace.code.TaskPacker;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.TaskFailed;
-import org.gridspace.former.CodeCollector;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskQueues;
 import org.gridspace.task.GridCallable;
 import org.gridspace.testkit.PortReservations;
 import org.junit.jupiter.api.AfterAll;
@@ -353,14 +356,15 @@ class GridJobIT {
     void task_whoseClassIsNotInItsJar_isReportedByName() throws Exception {
         UUID job = UUID.randomUUID();
         SpaceClient client = testGrid.client();
-        var jar = new CodeCollector().collect(new ArrayList<>(), Map.of());
+        PackedTask packed = new TaskPacker(true).pack(new Tasks.Square(1), Tasks.class, Map.of(), BlobStore.NONE);
+        var jar = packed.code(); // lists no class path
         JobEntry entry = JobEntry.template(job);
         entry.leaseMillis = 60_000L;
         TaskEntry task = TaskEntry.template(job, 0);
         task.owner = JobEntry.NOBODY;
         task.demand(SandboxDemand.JVM);
         task.code = jar.sha256();
-        task.task = TaskSerializer.serialize(new Tasks.Square(1));
+        task.task = packed.bytes();
 
         client.write(entry, 60_000).get();
         for (CodeEntry piece : CodeEntry.split(job, jar.sha256(), jar.bytes())) {
@@ -383,7 +387,10 @@ class GridJobIT {
     @Test
     void task_whoseJobIsGone_isDroppedUnrun() throws Exception {
         UUID job = UUID.randomUUID();
-        TaskEntry orphan = TaskEntry.template(job, 0);
+        QueuedTaskEntry orphan = QueuedTaskEntry.template(job, 0);
+        orphan.queue = TaskQueues.OPEN;
+        orphan.avoids = "";
+        orphan.java = QueuedTaskEntry.OLDEST_JAVA;
         orphan.owner = JobEntry.NOBODY;
         orphan.demand(SandboxDemand.JVM);
         orphan.code = "ab";

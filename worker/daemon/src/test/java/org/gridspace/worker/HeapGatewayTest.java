@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -27,7 +28,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.code.SharedValues;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -94,18 +95,22 @@ class HeapGatewayTest {
 
     /** Returns the heap port that a task of the job would use. */
     private HeapPort task(int number, Function<HeapReading, CompletableFuture<Reply>> reading) throws Exception {
-        TaskEntry entry = TaskEntry.template(job, number);
+        QueuedTaskEntry entry = QueuedTaskEntry.template(job, number);
         client.write(entry, 60_000).get(20, TimeUnit.SECONDS);
         Held<Entry> held = client.takeHeld((Entry) entry, 10_000, 60_000)
                 .future()
                 .get(20, TimeUnit.SECONDS)
                 .orElseThrow();
         SubtaskManager subtasks = new SubtaskManager(
-                new LeasedTask(null, held, entry, new TaskJdk.DefaultJdk(admission, null)),
+                new LeasedTask(null, held, entry, new TaskJdk.DefaultJdk(admission, null), 60_000),
                 client,
                 new TaskQueue(1, 1, 0));
         var inputs = new CachedInputProvider(
-                new InputCache(folder, () -> Long.MAX_VALUE, threads), path -> path, client, job);
+                new FakeInputDisk(folder).cache(threads),
+                path -> path,
+                client,
+                job,
+                name -> CompletableFuture.completedFuture(Optional.empty()));
         var gateway = new TaskGateway(
                 job,
                 number,
@@ -113,7 +118,7 @@ class HeapGatewayTest {
                 reading,
                 subtasks,
                 inputs,
-                new ResultAssembler(client.pieces(), threads, false),
+                new ResultAssembler(client.pieces(), threads, false, null),
                 new OutputForwarder(entry, "worker", new OutputForwarderTest.Paper(false)),
                 new BlockedTaskDetector(() -> 0, () -> false, () -> {}, () -> {}),
                 threads);

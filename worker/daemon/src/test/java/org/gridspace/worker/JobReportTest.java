@@ -21,11 +21,12 @@ import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.grid.TaskOutput;
 import org.gridspace.job.ControlEntry;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.OutputEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
+import org.gridspace.job.TaskResultEntry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -61,10 +62,10 @@ class JobReportTest {
 
     /** Acts as a worker that runs the task and reports the given output. */
     private void run(UUID job, int number, String... printed) throws Exception {
-        assertThat(worker.take(LaterTaskEntry.template(job, number), PATIENCE.toMillis())
-                        .future()
-                        .get())
-                .isPresent();
+        QueuedTaskEntry task = worker.take(QueuedTaskEntry.template(job, number), PATIENCE.toMillis())
+                .future()
+                .get()
+                .orElseThrow();
         for (int i = 0; i < printed.length; i++) {
             OutputEntry output = OutputEntry.template(job, number);
             output.worker = "0123456789";
@@ -72,7 +73,7 @@ class JobReportTest {
             output.last = i == printed.length - 1 ? true : null;
             worker.write(output, 60_000).get();
         }
-        ResultEntry result = ResultEntry.of(job, number, ResultEntry.Kind.RETURNED);
+        ResultEntry result = TaskResultEntry.of(task, ResultEntry.Kind.RETURNED);
         result.lastOutput = printed.length == 0 ? null : "";
         worker.write(result, 60_000).get();
     }

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.job.OutputEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
-import org.gridspace.job.TaskEntry;
 import org.junit.jupiter.api.Test;
 
 class OutputForwarderTest {
-    private final TaskEntry task = TaskEntry.template(UUID.randomUUID(), 3);
+    private final QueuedTaskEntry task = QueuedTaskEntry.template(UUID.randomUUID(), 3);
     private final ResultEntry result = new ResultEntry();
 
     /** A fake master that wants the output, does not want it, or has not decided yet. */
@@ -138,7 +138,7 @@ class OutputForwarderTest {
     @Test
     void end_subtask_belongsToItsRootWhichGoesOn() {
         var paper = new Paper(true);
-        TaskEntry part = TaskEntry.subtask(UUID.randomUUID(), 77);
+        QueuedTaskEntry part = QueuedTaskEntry.subtask(UUID.randomUUID(), 77);
         part.root = 5;
         var outputForwarder = new OutputForwarder(part, "w", paper);
         outputForwarder.add(bytes("part\n"), 0);

@@ -5,27 +5,36 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobOutputStream;
+import org.gridspace.job.ContentKey;
+import org.gridspace.job.JobKey;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.travel.ClassPathEntry;
-import org.gridspace.travel.ProgramPath;
+import org.gridspace.travel.ClassPathListCodec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the class paths of programs from the worker's own user and from untrusted users. */
 class ProgramClassPathFilesTest {
@@ -36,15 +45,15 @@ class ProgramClassPathFilesTest {
     private SpaceServer server;
     private SpaceClient client;
     private InputCache cache;
-    private OwnerSecret owner;
+    private JobKey owner;
 
     @BeforeEach
     void start() throws IOException {
         server = SpaceServer.start(
                 new SpaceServerConfig("programs", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         client = SpaceClient.connect(server.address());
-        cache = new InputCache(Files.createDirectory(folder.resolve("cache")), () -> 1L << 30, threads);
-        owner = OwnerSecret.load(folder.resolve("secret"));
+        cache = new FakeInputDisk(Files.createDirectory(folder.resolve("cache"))).cache(threads);
+        owner = JobKey.derive(new UUID(1, 2), null, OwnerSecret.load(folder.resolve("secret")));
     }
 
     @AfterEach
@@ -64,14 +73,20 @@ class ProgramClassPathFilesTest {
     private static byte[] jar(ClassPathEntry... parts) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var jar = new ZipOutputStream(bytes)) {
-            jar.putNextEntry(new ZipEntry(ProgramPath.FILE));
-            jar.write(ProgramPath.write(List.of(parts)));
+            jar.putNextEntry(new ZipEntry(ClassPathListCodec.FILE));
+            jar.write(ClassPathListCodec.write(List.of(parts)));
         }
         return bytes.toByteArray();
     }
 
-    private ProgramClassPathFiles borrow(@Nullable OwnerSecret by, ClassPathEntry... parts) throws Exception {
-        return ProgramClassPathFiles.borrow(jar(parts), by, true, cache, client.pieces());
+    private ProgramClassPathFiles borrow(@Nullable JobKey by, ClassPathEntry... parts) throws Exception {
+        return ProgramClassPathFiles.borrow(
+                UUID.randomUUID(),
+                jar(parts),
+                by == null ? null : new ProgramClassPathFiles.Decryption(by.id(), by::open),
+                by != null,
+                cache,
+                client.pieces());
     }
 
     @Test
@@ -95,9 +110,99 @@ class ProgramClassPathFilesTest {
                     .satisfies(file -> assertThat(file).hasBinaryContent(new byte[] {7}));
             assertThat(strangers.paths()).isEmpty();
         }
-        OwnerSecret other = OwnerSecret.load(folder.resolve("other"));
+        JobKey other = JobKey.derive(new UUID(1, 3), null, OwnerSecret.load(folder.resolve("secret")));
         ClassPathEntry byAnother = stored(ClassPathEntry.SEALED, other.seal(new byte[] {8}));
         assertThatThrownBy(() -> borrow(owner, byAnother)).isInstanceOf(CodeCache.CodeUnavailableException.class);
+    }
+
+    /** Any job can trust this worker, and can name the sealed part of another job in its own class path. */
+    @Test
+    void borrow_sealedPartThatIsCachedForAnotherJob_isNotHandedOut() throws Exception {
+        ClassPathEntry sealed = stored(ClassPathEntry.SEALED, owner.seal(new byte[] {7}));
+        JobKey other = JobKey.derive(new UUID(1, 3), null, OwnerSecret.load(folder.resolve("other")));
+        try (ProgramClassPathFiles own = borrow(owner, sealed)) {
+            assertThat(own.paths()).hasSize(1);
+            assertThatThrownBy(() -> borrow(other, sealed)).isInstanceOf(CodeCache.CodeUnavailableException.class);
+        }
+    }
+
+    @Test
+    void borrow_encryptedPart_isDecryptedOnlyForAJobThatHasItsKey() throws Exception {
+        byte[] content = new byte[200_000];
+        new Random(1).nextBytes(content);
+        ContentKey key = ContentKey.random();
+        var encrypted = new ByteArrayOutputStream();
+        try (OutputStream out = key.encrypting(encrypted)) {
+            out.write(content);
+        }
+        String blob = stored("a.jar", encrypted.toByteArray()).blob();
+
+        try (ProgramClassPathFiles files = borrow(owner, ClassPathEntry.sealed(blob, owner.seal(key.bytes())))) {
+            assertThat(files.paths().get(0)).hasBinaryContent(content);
+            for (ClassPathEntry withoutTheKey : List.of(
+                    ClassPathEntry.sealed(blob, owner.seal(ContentKey.random().bytes())),
+                    new ClassPathEntry(blob, ClassPathEntry.SEALED))) {
+                assertThatThrownBy(() -> borrow(owner, withoutTheKey))
+                        .isInstanceOf(CodeCache.CodeUnavailableException.class);
+            }
+        }
+    }
+
+    private static byte[] archive(int level, byte[] content, String... names) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            zip.setLevel(level);
+            for (String name : names) {
+                zip.putNextEntry(new ZipEntry(name));
+                zip.write(name.endsWith("/") ? new byte[0] : content);
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    private ClassPathEntry encrypted(byte[] content) throws IOException {
+        ContentKey key = ContentKey.random();
+        var bytes = new ByteArrayOutputStream();
+        try (OutputStream out = key.encrypting(bytes)) {
+            out.write(content);
+        }
+        return ClassPathEntry.sealed(stored("a.jar", bytes.toByteArray()).blob(), owner.seal(key.bytes()));
+    }
+
+    private static List<String> filesIn(Path entry) throws IOException {
+        try (FileSystem jar = Files.isDirectory(entry) ? null : FileSystems.newFileSystem(entry);
+                Stream<Path> files = Files.list(jar == null ? entry.resolve("data") : jar.getPath("data"))) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classes/", "app.jar"})
+    void borrow_splitEntry_isWholeOnlyForAJobThatHasItsKey(String name) throws Exception {
+        ClassPathEntry open = stored(name, archive(0, new byte[] {1}, "data/", "data/words.txt"));
+        ClassPathEntry sealed = encrypted(archive(0, new byte[] {2}, "data/", "data/db.yml"));
+        var guessed = ClassPathEntry.sealed(
+                sealed.blob(), owner.seal(ContentKey.random().bytes()));
+
+        try (ProgramClassPathFiles trusted = borrow(owner, open, sealed);
+                ProgramClassPathFiles untrusted = borrow(null, open, sealed);
+                ProgramClassPathFiles another = borrow(owner, open)) {
+            assertThat(trusted.paths()).hasSize(1);
+            assertThat(filesIn(trusted.paths().get(0))).containsExactly("db.yml", "words.txt");
+            assertThat(untrusted.paths()).hasSize(1).isEqualTo(another.paths());
+            assertThat(filesIn(untrusted.paths().get(0))).containsExactly("words.txt");
+            assertThatThrownBy(() -> borrow(owner, open, guessed))
+                    .isInstanceOf(CodeCache.CodeUnavailableException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classes/", "app.jar"})
+    void borrow_splitEntryThatGrowsBeyondItsDeclaredSize_isRefused(String name) throws Exception {
+        ClassPathEntry open = stored(name, archive(0, new byte[] {1}, "words.txt"));
+        ClassPathEntry sealed = encrypted(archive(9, new byte[16 << 20], "zeros"));
+
+        assertThatThrownBy(() -> borrow(owner, open, sealed)).hasMessageContaining("declared size");
     }
 
     @Test
@@ -120,7 +225,13 @@ class ProgramClassPathFilesTest {
         Files.writeString(keys.resolve("authority.key"), "marker");
         byte[] jar = jar(new ClassPathEntry(keys.toUri().toString(), "classes/"));
 
-        assertThatThrownBy(() -> ProgramClassPathFiles.borrow(jar, owner, false, cache, client.pieces()))
+        assertThatThrownBy(() -> ProgramClassPathFiles.borrow(
+                        UUID.randomUUID(),
+                        jar,
+                        new ProgramClassPathFiles.Decryption(owner.id(), owner::open),
+                        false,
+                        cache,
+                        client.pieces()))
                 .isInstanceOf(CodeCache.CodeUnavailableException.class)
                 .hasMessageContaining("files of this machine");
         assertThat(folder.resolve("cache")).isEmptyDirectory();

@@ -12,8 +12,8 @@ import org.gridspace.client.piece.BlobInputStream;
 import org.gridspace.client.piece.BlobOutputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.Pieces;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ResultAssemblerTest {
-    private static final byte[] LONG = new byte[TaskEntry.MAX_BYTES + 1];
+    private static final byte[] LONG = new byte[QueuedTaskEntry.MAX_BYTES + 1];
 
     private final List<Runnable> later = new ArrayList<>();
     private final ResultEntry entry = new ResultEntry();
@@ -52,7 +52,7 @@ class ResultAssemblerTest {
 
     @Test
     void drop_longResultThatNobodyReads_leavesTheHosts() throws Exception {
-        var parts = new ResultAssembler(pieces, later::add, false);
+        var parts = new ResultAssembler(pieces, later::add, false, null);
         parts.finish(LONG, entry);
         parts.close();
         BlobReference stored = BlobReference.of(entry.value);
@@ -64,7 +64,7 @@ class ResultAssemblerTest {
 
     @Test
     void close_taskKilledWithinItsResult_dropsWhatCameOfIt() throws Exception {
-        var parts = new ResultAssembler(pieces, later::add, false);
+        var parts = new ResultAssembler(pieces, later::add, false, null);
         parts.add(LONG);
         parts.close();
         later.forEach(Runnable::run);
@@ -79,7 +79,7 @@ class ResultAssemblerTest {
 
     @Test
     void finish_subtaskWithALongResult_bringsNothingToTheHosts() {
-        var parts = new ResultAssembler(null, later::add, true);
+        var parts = new ResultAssembler(null, later::add, true, null);
         parts.add(LONG);
         assertThatThrownBy(() -> parts.finish(new byte[1], entry)).hasMessageContaining("a subtask may return at most");
         parts.close();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.task.GridCallable;
+import org.gridspace.task.GridFunction;
 import org.gridspace.task.JobSpace;
 
 /** Tasks that identify their worker by the heap size that it gives them. */
@@ -35,6 +36,10 @@ final class Scheduled {
 
     static GridCallable<byte[]> large() {
         return () -> new byte[9 << 20];
+    }
+
+    static <T> GridFunction<Integer, T> forEachElement(GridCallable<T> task) {
+        return element -> task.call();
     }
 
     static GridCallable<Double> random() {

@@ -24,6 +24,8 @@ import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.Share;
+import org.gridspace.task.GridCallable;
+import org.gridspace.task.JobSpace;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.worker.idle.DailyTimeWindow;
 import org.gridspace.worker.idle.RunConditions;
@@ -168,10 +170,34 @@ class SchedulingIT {
         try (GridExecutor pool = job(JobOptions.builder().needs("gpu").quorum(2))) {
             assertThat(pool.submit(Scheduled.mappings()).get(2, MINUTES)).hasSize(3);
             assertThat(pool.submit(Scheduled.large()).get(2, MINUTES)).hasSize(9 << 20);
+            assertThat(pool.map(List.of(1, 2, 3), Scheduled.forEachElement(Scheduled.mappings()))
+                            .batch(2)
+                            .toList())
+                    .hasSize(3);
         }
         try (GridExecutor pool =
                 job(JobOptions.builder().<Double>quorum(2, (one, other) -> Math.abs(one - other) < 1))) {
             assertThat(pool.submit(Scheduled.random()).get(2, MINUTES)).isBetween(0.0, 1.0);
+            assertThat(pool.map(List.of(1, 2), Scheduled.forEachElement(Scheduled.random()))
+                            .batch(2)
+                            .toList())
+                    .hasSize(2);
+        }
+    }
+
+    /** One worker could otherwise decide the quorum, by writing a checkpoint from which the others resume. */
+    @Test
+    void quorum_checkpoint_isNotRestored() throws Exception {
+        try (GridExecutor pool = job(JobOptions.builder().needs("gpu").quorum(2))) {
+            assertThat(pool.submit(new FindsCheckpoint()).get(2, MINUTES)).isFalse();
+        }
+    }
+
+    private record FindsCheckpoint() implements GridCallable<Boolean> {
+        @Override
+        public Boolean call() {
+            JobSpace.current().checkpoint("false state");
+            return JobSpace.current().restore().isPresent();
         }
     }
 

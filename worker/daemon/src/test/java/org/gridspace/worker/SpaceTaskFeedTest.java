@@ -10,16 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobEntry;
-import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
-import org.gridspace.job.TaskEntry;
-import org.gridspace.job.TaskJava;
+import org.gridspace.job.TaskQueues;
+import org.gridspace.job.TaskResultEntry;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.log.CommandLog;
@@ -28,6 +31,7 @@ import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.server.service.LeadershipListener;
+import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Request;
 import org.gridspace.worker.sandbox.Sandbox;
@@ -44,23 +48,13 @@ import org.junit.jupiter.api.Timeout;
 class SpaceTaskFeedTest {
     private static final int HOLD_MILLIS = 60_000;
 
-    /** The JDK of a worker that has only Java 21. */
-    private static final TaskJdk JAVA_21 = new TaskJdk() {
+    /** A JDK that runs the tasks that are compiled for the versions from {@code from} to {@code feature}. */
+    private record FakeJdk(int from, int feature) implements TaskJdk {
         @Override
         public TaskAdmissionPolicy admission() {
             WorkerConfig config = WorkerConfig.of(GridNetwork.loopback(), Path.of("no.policy"));
             return TaskAdmissionPolicy.quietly(
                     SandboxLevel.FULL, true, config.withSecret(Path.of("target", "secret", "local")));
-        }
-
-        @Override
-        public int feature() {
-            return 21;
-        }
-
-        @Override
-        public int from() {
-            return LaterTaskEntry.USUAL;
         }
 
         @Override
@@ -72,12 +66,13 @@ class SpaceTaskFeedTest {
         public Sandbox sandbox() {
             throw new IllegalStateException("nothing runs here");
         }
-    };
+    }
 
     private final UUID job = UUID.randomUUID();
     private final TaskQueue line = new TaskQueue(2, 2, 0);
     private final AtomicInteger taken = new AtomicInteger();
     private volatile boolean full = true;
+    private volatile boolean deniesLookups;
     private SpaceServer server;
     private SpaceClient master;
     private SpaceTaskFeed feed;
@@ -103,6 +98,11 @@ class SpaceTaskFeedTest {
                     && match.holdMillis() > 0
                     && taken.getAndIncrement() > 0) {
                 receiver.applied(new Outcome.Refused(Refusal.LIMIT, "full"), nowMillis);
+            } else if (deniesLookups
+                    && command instanceof Command.OfSession asked
+                    && asked.request() instanceof Request.Match match
+                    && match.kind() == MatchKind.READ_IF_EXISTS) {
+                receiver.applied(new Outcome.Refused(Refusal.DENIED, "denied"), nowMillis);
             } else {
                 log.submit(command, nowMillis, receiver);
             }
@@ -135,7 +135,13 @@ class SpaceTaskFeedTest {
                 .ignoreException(ConnectException.class)
                 .until(() -> SpaceClient.connect(server.address()), Objects::nonNull);
         feed = new SpaceTaskFeed(
-                server.address(), line, job -> {}, JAVA_21, List.of(), TaskLeasePolicy.of(HOLD_MILLIS), null);
+                new RemoteSpace(server.address()),
+                "w",
+                line,
+                job -> {},
+                List.of(new FakeJdk(17, 21), new FakeJdk(22, 25)),
+                TaskLeasePolicy.of(HOLD_MILLIS),
+                null);
     }
 
     @AfterEach
@@ -146,27 +152,30 @@ class SpaceTaskFeedTest {
     }
 
     private void write(int number) throws Exception {
-        master.write(TaskEntry.template(job, number), HOLD_MILLIS).get();
+        write(number, QueuedTaskEntry.OLDEST_JAVA, TaskQueues.OPEN, "");
+    }
+
+    private void write(int number, int java, String queue, String avoids) throws Exception {
+        QueuedTaskEntry task = QueuedTaskEntry.template(job, number);
+        task.java = java;
+        task.queue = queue;
+        task.avoids = avoids;
+        master.write(task, HOLD_MILLIS).get();
     }
 
     @Test
     void adjust_spaceThatLetsNobodyWait_keepsWhatItHas_andAsksAgain() throws Exception {
-        writeLater(1, TaskJava.WITH_PROGRAM + LaterTaskEntry.USUAL);
+        write(1);
         feed.connectIfDue(System.nanoTime());
         LeasedTask first = line.take();
         await().until(() -> taken.get() > 1);
         full = false;
-        writeLater(2, TaskJava.WITH_PROGRAM + LaterTaskEntry.USUAL);
+        write(2);
         await().until(() -> {
             feed.adjust(); // as the heartbeat does
             return line.size() == 2;
         });
         assertThat(first.stopped()).isNull();
-    }
-
-    private void writeLater(int number, int java) throws Exception {
-        master.write(LaterTaskEntry.of(TaskEntry.template(job, number), java), HOLD_MILLIS)
-                .get();
     }
 
     private int next() throws InterruptedException {
@@ -176,23 +185,24 @@ class SpaceTaskFeedTest {
         return task.entry().number;
     }
 
-    /**
-     * A task with inputs is written as a {@code LaterTaskEntry} for Java 17, so that workers of the first release do
-     * not take it.
-     */
     @Test
-    void adjust_tasksForItsJavaOrAnEarlierOne_areTakenAndLaterOnesAreNot() throws Exception {
+    void adjust_tasksThatThisWorkerMayNotRun_stayInTheSpace() throws Exception {
         full = false;
-        writeLater(25, 25);
-        writeLater(17, 17);
-        writeLater(18, 18);
-        writeLater(21, 21);
+        write(1, 26, TaskQueues.OPEN, "");
+        write(2, 17, "another queue", "");
+        write(3, 17, TaskQueues.OPEN, "w");
+        write(17, 17, TaskQueues.OPEN, "another worker");
+        write(18, 18, TaskQueues.OPEN, "");
+        write(21, 21, TaskQueues.OPEN, "");
         feed.connectIfDue(System.nanoTime());
+
         assertThat(List.of(next(), next(), next())).containsExactly(17, 18, 21);
-        assertThat(master.readIfExists(LaterTaskEntry.template(job, 25), 0)
-                        .future()
-                        .get())
-                .isPresent();
+        for (int number = 1; number <= 3; number++) {
+            assertThat(master.readIfExists(QueuedTaskEntry.template(job, number), 0)
+                            .future()
+                            .get())
+                    .isPresent();
+        }
     }
 
     @Test
@@ -201,7 +211,7 @@ class SpaceTaskFeedTest {
         for (int i = 1; i <= 9; i++) {
             write(i);
         }
-        writeLater(10, 17);
+        write(10, 25, TaskQueues.OPEN, "");
         feed.connectIfDue(System.nanoTime());
         List<Integer> taken = new ArrayList<>();
         while (!taken.contains(10)) {
@@ -217,7 +227,7 @@ class SpaceTaskFeedTest {
         write(1);
         feed.connectIfDue(System.nanoTime());
         LeasedTask task = line.take();
-        ResultEntry result = new ResultEntryFactory(task.entry(), "w").failure(ResultEntry.Kind.THREW, "large");
+        TaskResultEntry result = new ResultEntryFactory(task.entry(), "w").failure(ResultEntry.Kind.THREW, "large");
         result.value = new byte[16 << 20];
         new TaskCommitter("w", new TaskOutcomeCounters(), Runnable::run).finish(task, result, HOLD_MILLIS);
         ResultEntry template = new ResultEntry();
@@ -248,5 +258,47 @@ class SpaceTaskFeedTest {
             feed.jobs().check(later, idle); // as the heartbeat does
             return task.stopped() == LeasedTask.StopReason.JOB_OVER;
         });
+    }
+
+    @Test
+    void slot_whoseRequestIsDenied_pausesBeforeTheNextTake() throws Exception {
+        full = false;
+        deniesLookups = true;
+        write(1);
+        feed.connectIfDue(System.nanoTime());
+        var isOpenAtRefill = new CompletableFuture<Boolean>();
+        Runnable refill = () -> isOpenAtRefill.complete(line.isOpen());
+        var slot = new Thread(
+                new Slot(new Slot.Context("w", line, null, null, null, null, null, null, null, null, refill)));
+        slot.start();
+        try {
+            assertThat(isOpenAtRefill.get()).isFalse();
+        } finally {
+            slot.interrupt();
+        }
+    }
+
+    @Test
+    void subtask_thatRunsLongerThanItsEntryLasts_keepsItsEntry() throws Exception {
+        full = false;
+        QueuedTaskEntry subtask = QueuedTaskEntry.subtask(job, 7);
+        subtask.root = 0;
+        subtask.java = QueuedTaskEntry.OLDEST_JAVA;
+        subtask.queue = TaskQueues.OPEN;
+        subtask.avoids = "";
+        feed.connectIfDue(System.nanoTime());
+        SpaceLease lease = master.write(subtask, HOLD_MILLIS).get();
+        LeasedTask task = line.take();
+        lease.renew(2_000);
+        master.write(ControlEntry.cancelJob(job), 2_000).get();
+
+        task.keepSubtaskEntry(HOLD_MILLIS);
+
+        await().until(() -> master.readIfExists(ControlEntry.cancelJob(job), 0)
+                .future()
+                .get()
+                .isEmpty());
+        task.release().get();
+        assertThat(line.take().entry().subtask).isEqualTo(7);
     }
 }

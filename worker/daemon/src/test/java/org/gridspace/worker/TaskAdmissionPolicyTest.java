@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.job.JobKey;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.SandboxDemand;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,23 +43,23 @@ class TaskAdmissionPolicyTest {
         return TaskAdmissionPolicy.at(level, true, List.of("something"), config);
     }
 
-    private TaskEntry task(OwnerSecret of) {
-        TaskEntry task = TaskEntry.template(new UUID(1, 2), 3);
+    private QueuedTaskEntry task(OwnerSecret of) {
+        QueuedTaskEntry task = QueuedTaskEntry.template(new UUID(1, 2), 3);
         task.owner = secret.owner();
         task.demand(SandboxDemand.JVM);
         task.code = "ab";
         task.task = new byte[] {1};
-        task.proof = of.proof(task);
+        task.proof = JobKey.derive(task.job, null, of).proof(task);
         return task;
     }
 
-    private static Optional<String> refusal(TaskAdmissionPolicy admission, TaskEntry task) {
-        return admission.refusal(task, admission.isOwn(task));
+    private Optional<String> refusal(TaskAdmissionPolicy admission, QueuedTaskEntry task) {
+        return admission.refusal(task, JobKey.derive(task.job, null, secret).verifies(task));
     }
 
     @Test
     void template_atFullLevel_asksForAnybodysTasks() {
-        TaskEntry template = at(SandboxLevel.FULL, config).template().orElseThrow();
+        QueuedTaskEntry template = at(SandboxLevel.FULL, config).template().orElseThrow();
 
         assertThat(template.owner).isNull();
     }
@@ -68,7 +69,7 @@ class TaskAdmissionPolicyTest {
             value = SandboxLevel.class,
             names = {"OS", "JVM", "PROCESS"})
     void template_belowFull_asksOnlyForOwnTasks(SandboxLevel level) {
-        TaskEntry template = at(level, config).template().orElseThrow();
+        QueuedTaskEntry template = at(level, config).template().orElseThrow();
 
         assertThat(template.owner).isEqualTo(secret.owner());
     }
@@ -78,7 +79,8 @@ class TaskAdmissionPolicyTest {
             value = SandboxLevel.class,
             names = {"OS", "JVM", "PROCESS"})
     void template_belowFullWithAnExplicitWord_asksForAnybodysTasks(SandboxLevel level) {
-        TaskEntry template = at(level, config.withSandbox(level)).template().orElseThrow();
+        QueuedTaskEntry template =
+                at(level, config.withSandbox(level)).template().orElseThrow();
 
         assertThat(template.owner).isNull();
     }
@@ -86,7 +88,7 @@ class TaskAdmissionPolicyTest {
     @ParameterizedTest
     @EnumSource(SandboxLevel.class)
     void template_underAPolicyThatNobodyHoldsStrangersTo_asksOnlyForOwnTasks(SandboxLevel level) {
-        TaskEntry template = TaskAdmissionPolicy.at(level, false, List.of("something"), config.withSandbox(level))
+        QueuedTaskEntry template = TaskAdmissionPolicy.at(level, false, List.of("something"), config.withSandbox(level))
                 .template()
                 .orElseThrow();
 
@@ -103,9 +105,9 @@ class TaskAdmissionPolicyTest {
     })
     void template_always_matchesTasksWhoseDemandIsMetAndRefusalAgrees(SandboxLevel level, String demands) {
         TaskAdmissionPolicy admission = at(level, config.withSandbox(level));
-        TaskEntry template = admission.template().orElseThrow();
+        QueuedTaskEntry template = admission.template().orElseThrow();
         for (SandboxDemand demand : SandboxDemand.values()) {
-            TaskEntry task = task(secret);
+            QueuedTaskEntry task = task(secret);
             task.demand(demand);
             boolean met = List.of(demands.split(" ")).contains(demand.toString());
             assertThat(matches(template, task)).as(level + " " + demand).isEqualTo(met);
@@ -116,7 +118,7 @@ class TaskAdmissionPolicyTest {
     }
 
     /** Matches as a space does: a null field in the template is a wildcard. */
-    private static boolean matches(TaskEntry template, TaskEntry task) {
+    private static boolean matches(QueuedTaskEntry template, QueuedTaskEntry task) {
         return equalOrAny(template.runsAtOs, task.runsAtOs)
                 && equalOrAny(template.runsAtJvm, task.runsAtJvm)
                 && equalOrAny(template.runsAtProcess, task.runsAtProcess)
@@ -129,7 +131,7 @@ class TaskAdmissionPolicyTest {
 
     @Test
     void refusal_ofADemandThatNobodyKnows_namesIt() {
-        TaskEntry task = task(secret);
+        QueuedTaskEntry task = task(secret);
         task.sandbox = "vault";
 
         assertThat(refusal(at(SandboxLevel.FULL, config), task).orElseThrow()).contains("vault");
@@ -177,7 +179,7 @@ class TaskAdmissionPolicyTest {
 
     @Test
     void refusal_ofIncompleteTask_saysSo() {
-        TaskEntry incomplete = task(secret);
+        QueuedTaskEntry incomplete = task(secret);
         incomplete.code = null;
 
         assertThat(refusal(at(SandboxLevel.FULL, config), incomplete).orElseThrow())

@@ -19,16 +19,22 @@ import net.jini.core.entry.Entry;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.TaskRequestChannel;
 import org.gridspace.client.Held;
+import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.StandingLock;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.entry.PackedEntry;
-import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.InputEntry;
+import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskQueues;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -43,6 +49,7 @@ import org.gridspace.wire.RequestCodec;
 import org.gridspace.wire.WireReader;
 import org.gridspace.wire.WireWriter;
 import org.gridspace.worker.SharedTasks.Note;
+import org.gridspace.worker.protocol.JobProtocol;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
 import org.junit.jupiter.api.AfterEach;
@@ -134,28 +141,31 @@ class TaskGatewayTest {
     }
 
     private TaskGateway gateway(UUID job, Pipe pipe) throws Exception {
-        return gateway(TaskEntry.template(job, 1), pipe);
+        return gateway(QueuedTaskEntry.template(job, 1), pipe);
     }
 
-    private TaskGateway gateway(TaskEntry entry, Pipe pipe) throws Exception {
-        return gateway(entry, entry, pipe);
-    }
-
-    /** @param written the entry that represents the task in the space */
-    private TaskGateway gateway(TaskEntry entry, Entry written, Pipe pipe) throws Exception {
-        client.write(written, 60_000).get(SECONDS, TimeUnit.SECONDS);
-        Held<Entry> held = client.takeHeld(written, 10_000, 60_000)
+    private TaskGateway gateway(QueuedTaskEntry entry, Pipe pipe) throws Exception {
+        client.write(entry, 60_000).get(SECONDS, TimeUnit.SECONDS);
+        Held<Entry> held = client.takeHeld((Entry) entry, 10_000, 60_000)
                 .future()
                 .get(SECONDS, TimeUnit.SECONDS)
                 .orElseThrow();
-        SubtaskManager subtasks = new SubtaskManager(
-                new LeasedTask(null, held, entry, new TaskJdk.DefaultJdk(admission, null)),
+        var task = new LeasedTask(null, held, entry, new TaskJdk.DefaultJdk(admission, null), 60_000);
+        JobKey key = JobKey.derive(entry.job, null, secret);
+        var spec = new JobSpecEntry();
+        spec.keyId = key.id();
+        task.belongsTo(JobDescriptor.of(client, entry.job, spec, secret).join(), key);
+        SubtaskManager subtasks = new SubtaskManager(task, client, new TaskQueue(1, 1, 0));
+        var cache = new FakeInputDisk(folder).cache(writers);
+        CachedInputProvider inputs = new CachedInputProvider(
+                cache,
+                path -> path,
                 client,
-                new TaskQueue(1, 1, 0));
-        var cache = new InputCache(folder, () -> Long.MAX_VALUE, writers);
-        CachedInputProvider inputs = new CachedInputProvider(cache, path -> path, client, entry.job);
+                entry.job,
+                name -> client.readIfExists(InputEntry.template(entry.job, name), 0)
+                        .future());
         OutputForwarder outputForwarder = new OutputForwarder(entry, "worker", new OutputForwarderTest.Paper(false));
-        ResultAssembler result = new ResultAssembler(client.pieces(), writers, false);
+        ResultAssembler result = new ResultAssembler(client.pieces(), writers, false, null);
         TaskGateway gateway = new TaskGateway(
                 entry.job,
                 1,
@@ -191,8 +201,8 @@ class TaskGatewayTest {
         return new Request.Write(number, 0, new NewEntry(type, codec.pack(note).fields(), 600_000));
     }
 
-    private Optional<String> refusal(TaskEntry task) {
-        return admission.refusal(task, admission.isOwn(task));
+    private Optional<String> refusal(QueuedTaskEntry task) {
+        return admission.refusal(task, JobKey.derive(task.job, null, secret).verifies(task));
     }
 
     @Test
@@ -252,17 +262,19 @@ class TaskGatewayTest {
     }
 
     /** Returns a task with a valid proof of ownership, as its master would write it. */
-    private TaskEntry proven(UUID job) {
-        TaskEntry task = TaskEntry.template(job, 1);
+    private QueuedTaskEntry proven(UUID job) {
+        QueuedTaskEntry task = QueuedTaskEntry.template(job, 1);
         task.owner = secret.owner();
         task.demand(SandboxDemand.JVM);
         task.code = "ab";
         task.task = new byte[] {1};
-        task.proof = secret.proof(task);
+        task.java = 21;
+        task.queue = "a queue";
+        task.proof = JobKey.derive(job, null, secret).proof(task);
         return task;
     }
 
-    private Optional<TaskEntry> read(TaskEntry template) throws Exception {
+    private Optional<QueuedTaskEntry> read(QueuedTaskEntry template) throws Exception {
         return client.readIfExists(template, 0).future().get(SECONDS, TimeUnit.SECONDS);
     }
 
@@ -275,8 +287,8 @@ class TaskGatewayTest {
         gateway.onSubtask(5, new byte[] {7, 8});
 
         long number = ((Reply.Written) pipe.answer(5)).entryId();
-        assertThat(LaterTaskEntry.isSubtask(number)).isFalse();
-        TaskEntry subtask = read(TaskEntry.subtask(job, number)).orElseThrow();
+
+        QueuedTaskEntry subtask = read(QueuedTaskEntry.subtask(job, number)).orElseThrow();
         assertThat(refusal(subtask)).isEmpty();
         assertThat(subtask.task).containsExactly(7, 8);
         assertThat(List.of(subtask.code, subtask.owner, subtask.sandbox, subtask.root, subtask.depth))
@@ -286,7 +298,7 @@ class TaskGatewayTest {
         assertThat(refusal(subtask)).isPresent();
         gateway.end();
         await().atMost(SECONDS, TimeUnit.SECONDS)
-                .until(() -> read(TaskEntry.subtask(job, number)).isEmpty());
+                .until(() -> read(QueuedTaskEntry.subtask(job, number)).isEmpty());
     }
 
     /** A worker that cannot run the parent task must not take its subtask. */
@@ -294,19 +306,19 @@ class TaskGatewayTest {
     void submitted_byATaskThatNotEveryWorkerCanRun_isSuchATask() throws Exception {
         UUID job = UUID.randomUUID();
         Pipe pipe = new Pipe(true);
-        TaskGateway gateway = gateway(proven(job), LaterTaskEntry.of(proven(job), 21), pipe);
+        TaskGateway gateway = gateway(proven(job), pipe);
 
         gateway.onSubtask(5, new byte[] {7, 8});
 
         long number = ((Reply.Written) pipe.answer(5)).entryId();
-        assertThat(LaterTaskEntry.isSubtask(number)).isTrue();
-        LaterTaskEntry template = LaterTaskEntry.subtask(job, number);
-        LaterTaskEntry subtask = client.readIfExists(template, 0)
+        QueuedTaskEntry template = QueuedTaskEntry.subtask(job, number);
+        QueuedTaskEntry subtask = client.readIfExists(template, 0)
                 .future()
                 .get(SECONDS, TimeUnit.SECONDS)
                 .orElseThrow();
         assertThat(subtask.java).isEqualTo(21);
-        assertThat(refusal(subtask.asTask())).isEmpty();
+        assertThat(subtask.queue).isEqualTo("a queue");
+        assertThat(refusal(subtask)).isEmpty();
         gateway.end();
         await().atMost(SECONDS, TimeUnit.SECONDS)
                 .until(() -> client.readIfExists(template, 0).future().get().isEmpty());
@@ -315,23 +327,24 @@ class TaskGatewayTest {
     @Test
     void submitted_byAForgedTask_isNotProvenEither() throws Exception {
         UUID job = UUID.randomUUID();
-        TaskEntry forged = proven(job);
+        QueuedTaskEntry forged = proven(job);
         forged.task = new byte[] {2};
         Pipe pipe = new Pipe(true);
         TaskGateway gateway = gateway(forged, pipe);
         gateway.onSubtask(5, new byte[] {7, 8});
         long number = ((Reply.Written) pipe.answer(5)).entryId();
-        assertThat(refusal(read(TaskEntry.subtask(job, number)).orElseThrow())).isPresent();
+        assertThat(refusal(read(QueuedTaskEntry.subtask(job, number)).orElseThrow()))
+                .isPresent();
         gateway.end();
     }
 
     @Test
     void submitted_tooLargeOrTooDeep_isRefused() throws Exception {
-        TaskEntry deep = proven(UUID.randomUUID());
+        QueuedTaskEntry deep = proven(UUID.randomUUID());
         deep.depth = SubtaskManager.MAX_DEPTH;
         Pipe pipe = new Pipe(true);
         TaskGateway gateway = gateway(deep, pipe);
-        assertThatThrownBy(() -> gateway.onSubtask(1, new byte[TaskEntry.MAX_BYTES + 1]))
+        assertThatThrownBy(() -> gateway.onSubtask(1, new byte[QueuedTaskEntry.MAX_BYTES + 1]))
                 .isInstanceOf(BadFrameException.class);
         gateway.onSubtask(2, new byte[1]);
         assertThat(((Reply.Refused) pipe.answer(2)).reason()).isEqualTo(Refusal.LIMIT);
@@ -446,6 +459,29 @@ class TaskGatewayTest {
         assertThat(pipe.answer(count)).isInstanceOf(Reply.TypeDefined.class);
         assertThat(System.nanoTime() - start).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(450));
         assertThat(pipe.replies()).hasSize(count);
+        gateway.end();
+    }
+
+    @Test
+    void submitted_byATaskOfThePreviousRelease_waitsInAQueueThatOnlyItsProtocolServes() throws Exception {
+        UUID job = UUID.randomUUID();
+        JobProtocol protocol = JobDescriptor.of(client, job, JobEntry.template(job), secret)
+                .join()
+                .protocol();
+        QueuedTaskEntry parent = protocol.toTask(TaskEntry.template(job, 1));
+        Pipe pipe = new Pipe(true);
+        TaskGateway gateway = gateway(parent, pipe);
+
+        gateway.onSubtask(5, new byte[] {7, 8});
+
+        long number = ((Reply.Written) pipe.answer(5)).entryId();
+        assertThat(read(QueuedTaskEntry.subtask(job, number)).orElseThrow().queue)
+                .isEqualTo(TaskQueues.LEGACY);
+        Query<? extends Entry> query =
+                protocol.otherQueries(new QueuedTaskEntry(), 17, 21, "w").get(0);
+        Held<? extends Entry> held =
+                client.takeHeldBy(query, 0, 60_000).future().get().orElseThrow();
+        assertThat(protocol.toTask(held.entry()).subtask).isEqualTo(number);
         gateway.end();
     }
 }

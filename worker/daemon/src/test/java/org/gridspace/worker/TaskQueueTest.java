@@ -2,8 +2,10 @@ package org.gridspace.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.UUID;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskBatch;
 import org.junit.jupiter.api.Test;
 
 class TaskQueueTest {
@@ -15,7 +17,7 @@ class TaskQueueTest {
     /** The queue never inspects its tasks, so their fields can be null. */
     @SuppressWarnings("NullAway")
     private static LeasedTask task() {
-        return new LeasedTask(null, null, null, null);
+        return new LeasedTask(null, null, null, null, 0);
     }
 
     @Test
@@ -23,7 +25,7 @@ class TaskQueueTest {
         for (boolean takesAhead : new boolean[] {true, false}) {
             var its = new TaskQueue(2, 2, 0, takesAhead);
             for (int i = 0; i < 20; i++) {
-                its.offer(new LeasedTask(null, null, null, null));
+                its.offer(new LeasedTask(null, null, null, null, 0));
                 its.done(its.take(), 1_000);
             }
 
@@ -45,6 +47,42 @@ class TaskQueueTest {
 
         run(line, LONG, 1);
         assertThat(line.freeCapacity()).isEqualTo(2);
+    }
+
+    @Test
+    void room_afterOneFullBatch_coversTheRoundTripToADistantSpace() {
+        var line = new TaskQueue(2, 2, 0);
+        run(line, LONG, 1);
+        QueuedTaskEntry entry = QueuedTaskEntry.template(JOB, 0);
+        entry.count = 2;
+        entry.task = TaskBatch.encode(List.of(new byte[1], new byte[1]));
+        LeasedTask batch = task();
+        batch.open(
+                BatchProgress.of(entry, "worker", 1, new TaskOutcomeCounters()).orElseThrow());
+        line.offer(batch);
+
+        line.done(batch, 100 * SHORT);
+
+        assertThat(line.freeCapacity()).isEqualTo(4);
+    }
+
+    @Test
+    void stopPrefetching_returnsTheQueuedTasksAndLeavesNoRoom() throws InterruptedException {
+        var line = new TaskQueue(1, 1, 0);
+        for (int i = 0; i < 20; i++) {
+            line.offer(task());
+            line.done(line.take(), SHORT);
+        }
+        line.offer(task());
+        line.take();
+        LeasedTask queued = task();
+        line.offer(queued);
+        assertThat(line.isPrefetching()).isTrue();
+
+        assertThat(line.stopPrefetching()).containsExactly(queued);
+
+        assertThat(line.isPrefetching()).isFalse();
+        assertThat(line.freeCapacity()).isZero();
     }
 
     private static void run(TaskQueue line, long nanos, int times) {
@@ -108,7 +146,7 @@ class TaskQueueTest {
 
     @SuppressWarnings("NullAway")
     private static LeasedTask of(UUID job) {
-        return new LeasedTask(null, null, TaskEntry.template(job, 1), null);
+        return new LeasedTask(null, null, QueuedTaskEntry.template(job, 1), null, 0);
     }
 
     @Test

@@ -8,14 +8,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.TypeCount;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
-import org.gridspace.job.LaterTaskEntry;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,8 +116,8 @@ class WorkerDeathIT {
 
     private long visibleTasks() throws Exception {
         return testGrid.client().census().get().stream()
-                .filter(line -> Set.of(TaskEntry.class.getName(), LaterTaskEntry.class.getName())
-                        .contains(line.type().className()))
+                .filter(line ->
+                        QueuedTaskEntry.class.getName().equals(line.type().className()))
                 .mapToLong(TypeCount::entries)
                 .sum();
     }
@@ -130,7 +128,7 @@ class WorkerDeathIT {
         Process master = TestGrid.java(DoomedMaster.class, testGrid.uri());
         try {
             assertThat(TestGrid.firstLine(master)).isEqualTo("first result is here");
-            assertThat(testGrid.jobEntries()).isGreaterThan(150);
+            assertThat(testGrid.jobEntries()).isGreaterThan(100); // later tasks share the entries of batches
         } finally {
             master.destroyForcibly().waitFor();
         }

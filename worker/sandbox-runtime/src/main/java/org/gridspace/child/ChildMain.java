@@ -48,8 +48,8 @@ public final class ChildMain {
         int code = BROKEN;
         try {
             FrameInput in = new FrameInput(new BufferedInputStream(new FileInputStream(FileDescriptor.in), 1 << 16));
-            FileOutputStream pipe = new FileOutputStream(FileDescriptor.out);
-            LimitExitHandler exitHandler = new LimitExitHandler(new FrameOutput(pipe));
+            WorkerPipe pipe = new WorkerPipe();
+            LimitExitHandler exitHandler = new LimitExitHandler(pipe);
             Frame frame = in.next(MAX_FRAME);
             if (frame != null) {
                 JobSpaceProvider spaceProvider = new JobSpaceProvider(new FrameOutput(pipe));
@@ -74,7 +74,7 @@ public final class ChildMain {
             Frame frame, JobSpaceProvider spaceProvider, LimitExitHandler exitHandler, FrameOutput printed)
             throws Exception {
         if (frame.type() != FrameType.CONFIGURE) {
-            throw new BadFrameException("the first frame must contain the settings");
+            throw new BadFrameException("the worker's first message to the sandbox process must contain the settings");
         }
         SandboxProcessSettings settings = SandboxProcessSettings.read(frame);
         LimitClassifier signs =
@@ -114,22 +114,27 @@ public final class ChildMain {
         out.begin(FrameType.READY).send();
         Preloader.warmUp();
         boolean tasksStarted = false;
+        boolean hasCode = false;
         for (Frame frame = in.next(MAX_FRAME); frame != null; frame = in.next(MAX_FRAME)) {
-            if (frame.type() == FrameType.EXAMINE && !tasksStarted) {
+            if (frame.type() == FrameType.EXAMINE && !hasCode) {
                 IsolationProbe.run(frame.number(), out);
             } else if (frame.type() == FrameType.PING) {
                 out.begin(FrameType.PONG).longNumber(frame.longNumber()).send();
-            } else if (frame.type() == FrameType.LOAD || frame.type() == FrameType.RUN) {
+            } else if (frame.type() == FrameType.LOAD
+                    || frame.type() == FrameType.UNLOAD
+                    || frame.type() == FrameType.RUN
+                    || frame.type() == FrameType.RUN_BATCH) {
                 if (!tasksStarted) {
                     tasksStarted = true;
                     tasks.start();
                 }
+                hasCode = frame.type() != FrameType.UNLOAD;
                 tasks.submit(frame);
             } else if (frame.type() == FrameType.ANSWER && tasksStarted) {
                 spaceProvider.deliverReply(frame.longNumber(), frame.rest());
             } else {
-                throw new BadFrameException(
-                        "unexpected frame: ".concat(frame.type().name()));
+                throw new BadFrameException("the sandbox process received an unexpected frame: "
+                        .concat(frame.type().name()));
             }
         }
     }

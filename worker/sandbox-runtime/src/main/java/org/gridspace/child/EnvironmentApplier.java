@@ -1,5 +1,7 @@
 package org.gridspace.child;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.nio.charset.Charset;
@@ -11,6 +13,8 @@ import java.util.Map;
 import java.util.TimeZone;
 import java.util.TreeMap;
 import org.gridspace.travel.ProgramEnvironment;
+import org.gridspace.travel.WithheldNames;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the program's process-wide settings, such as the time zone, locale and system properties, to this process.
@@ -19,17 +23,26 @@ import org.gridspace.travel.ProgramEnvironment;
 final class EnvironmentApplier {
     private byte[] last = {};
     private Map<String, String> all = new TreeMap<>();
+    private @Nullable Map<String, String> trustedProperties;
 
     /**
      * Applies the settings that have changed since the previous task.
      *
      * @param environment the settings, as encoded by {@link ProgramEnvironment}
      */
-    void apply(byte[] environment, ClassLoader program) {
+    void apply(byte[] environment, JobClassLoader program) throws IOException {
         if (Arrays.equals(environment, last)) {
             return;
         }
         Map<String, String> now = ProgramEnvironment.read(environment);
+        String withheld = now.get(ProgramEnvironment.WITHHELD);
+        if (withheld != null && program.withheld().isTrusted()) {
+            addWithheld(WithheldNames.parse(withheld), now, program);
+        } else if (withheld != null
+                || all.containsKey(ProgramEnvironment.WITHHELD)
+                        && !program.withheld().isTrusted()) {
+            ReportingProperties.watch(WithheldNames.parse(withheld == null ? "" : withheld), program.withheld());
+        }
         for (String name : all.keySet()) {
             if (name.startsWith("-") && !now.containsKey(name)) {
                 System.clearProperty(name.substring(1));
@@ -42,6 +55,22 @@ final class EnvironmentApplier {
         }
         last = environment;
         all = now;
+    }
+
+    /** Adds the withheld properties from the decrypted part of the class path, which may also have outdated others. */
+    private void addWithheld(WithheldNames withheld, Map<String, String> to, ClassLoader program) throws IOException {
+        Map<String, String> properties = trustedProperties;
+        if (properties == null) {
+            try (InputStream in = program.getResourceAsStream(ProgramEnvironment.PROPERTIES_FILE)) {
+                properties = ProgramEnvironment.read(in == null ? new byte[0] : in.readAllBytes());
+            }
+            trustedProperties = properties;
+        }
+        for (Map.Entry<String, String> each : properties.entrySet()) {
+            if (withheld.contains(each.getKey())) {
+                to.putIfAbsent("-".concat(each.getKey()), each.getValue());
+            }
+        }
     }
 
     /**

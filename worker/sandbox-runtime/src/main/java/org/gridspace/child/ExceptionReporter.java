@@ -1,13 +1,13 @@
 package org.gridspace.child;
 
 import java.io.IOException;
-import java.io.ObjectOutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.security.AccessControlContext;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
 import java.security.PrivilegedExceptionAction;
+import org.gridspace.child.legacy.LegacyTaskSerializer;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
 import org.gridspace.child.protocol.SandboxProcessSettings;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the reply for a task that threw an exception. A throwable's message and serialization can run the job's code,
- * so they are obtained with the job's permissions and their size is limited. If the throwable indicates a limit, the
- * sandbox process exits. Confined to the task thread.
+ * so they are obtained with the job's permissions and their size is limited. If the throwable shows that a resource
+ * limit was exceeded, the sandbox process exits. Confined to the task thread.
  */
 final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
     private static final int MAX_CAUSES = 16;
@@ -26,7 +26,7 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
 
     private final Throwable thrown;
     private final boolean taskStarted;
-    private final boolean hasProgramClassPath;
+    private final boolean isLegacy;
     private final JobClassLoader loader;
     private final AccessControlContext accessContext;
     private final LimitClassifier limitClassifier;
@@ -42,7 +42,7 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
             LimitClassifier limitClassifier) {
         this.thrown = thrown;
         this.taskStarted = call.deserialized();
-        this.hasProgramClassPath = call.hasProgramClassPath();
+        this.isLegacy = call.isLegacy();
         this.loader = call.loader();
         this.accessContext = accessContext;
         this.limitClassifier = limitClassifier;
@@ -107,13 +107,11 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
         BoundedByteStream bytes =
                 new BoundedByteStream(SandboxProcessSettings.MAX_THROWABLE, "the throwable is larger than ");
         try {
-            if (hasProgramClassPath) {
+            if (isLegacy) {
+                LegacyTaskSerializer.writeOutcome(thrown, bytes);
+            } else {
                 AccessController.doPrivileged(new WriteGraphAction(bytes));
-                return bytes.toByteArray();
             }
-            ObjectOutputStream out = new ObjectOutputStream(bytes);
-            out.writeObject(thrown);
-            out.flush();
             return bytes.toByteArray();
         } catch (Throwable e) { // The throwable cannot be serialized, so only its text is sent.
             return null;
@@ -129,7 +127,7 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
 
         @Override
         public @Nullable Void run() throws IOException {
-            TaskInvocation.write(thrown, bytes);
+            TaskInvocation.write(thrown, bytes, loader);
             return null;
         }
     }

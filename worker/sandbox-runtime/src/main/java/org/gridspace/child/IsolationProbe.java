@@ -20,6 +20,7 @@ import org.gridspace.child.protocol.SandboxProcessSettings;
  */
 final class IsolationProbe {
     private static final int CONNECT_MILLIS = 1_000;
+    private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
 
     private IsolationProbe() {}
 
@@ -117,12 +118,14 @@ final class IsolationProbe {
 
     /** Tries to start a program. Uses vfork, because the JDK's spawn helper is not available in the sandbox. */
     private static boolean canStart() {
-        System.setProperty("jdk.lang.Process.launchMechanism", "VFORK");
+        System.setProperty(LAUNCH_MECHANISM, "VFORK");
         try {
             new ProcessBuilder("/usr/bin/prlimit", "--version").start().destroyForcibly();
             return true;
         } catch (IOException e) {
             return false;
+        } finally {
+            System.clearProperty(LAUNCH_MECHANISM);
         }
     }
 }

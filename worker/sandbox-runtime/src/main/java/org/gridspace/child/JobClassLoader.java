@@ -15,7 +15,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
-import org.gridspace.travel.ProgramPath;
+import org.gridspace.graph.ReadHooks;
+import org.gridspace.graph.WriteHooks;
+import org.gridspace.travel.ClassPathListCodec;
+import org.gridspace.travel.TaskDataKey;
+import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.weaving.LocatedClassFile;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +38,58 @@ final class JobClassLoader extends URLClassLoader {
     /** Null if the program has no shared objects. */
     private final @Nullable JobClassWeaver woven;
 
+    private final WithheldAccessReporter withheld;
+
+    /** Null for the jobs of masters of release 95a6a2da. */
+    private final @Nullable TaskDataGuard guard;
+
+    private final boolean hasQuorum;
+    private final PerProcessValueCache processValues = new PerProcessValueCache(new BroadcastValueReader(this));
+
     private volatile @Nullable String lastInvalidClass;
 
-    JobClassLoader(JobJar code, URL[] program, ProtectionDomain domain, TaskApiClassLoader parent) {
+    /** @param taskDataKey null if the job does not trust this worker */
+    JobClassLoader(
+            JobJar code,
+            URL[] program,
+            ProtectionDomain domain,
+            TaskApiClassLoader parent,
+            byte @Nullable [] taskDataKey) {
         super("job", program, parent);
         this.exposed = parent;
         this.code = code;
         this.domain = domain;
-        this.woven = code.entry(ProgramPath.SHARES) == null ? null : new JobClassWeaver(this);
+        this.withheld = new WithheldAccessReporter(code, program);
+        this.woven = code.entry(ClassPathListCodec.SHARES) == null ? null : new JobClassWeaver(this);
+        this.hasQuorum = code.entry(TaskDataKey.QUORUM_FILE) != null;
+        this.guard = TaskDataGuard.of(code, this, taskDataKey);
+    }
+
+    @Nullable
+    TaskDataGuard guard() {
+        return guard;
+    }
+
+    boolean hasQuorum() {
+        return hasQuorum;
+    }
+
+    /** Returns the hooks with which results and exceptions are written. */
+    WriteHooks resultHooks() {
+        return guard == null ? ResultWriteHooks.TASK : guard;
+    }
+
+    /** Returns the callback for reading the graphs of trusted writers. */
+    ReadHooks readHooks() {
+        return guard == null ? ReadHooks.TRUSTING : guard.skippedHooks();
+    }
+
+    PerProcessValueCache processValues() {
+        return processValues;
+    }
+
+    WithheldAccessReporter withheld() {
+        return withheld;
     }
 
     /** Returns whether the job uses shared objects. */
@@ -100,9 +148,12 @@ final class JobClassLoader extends URLClassLoader {
 
     @Override
     public @Nullable URL findResource(String name) {
-        return code.entry(name) == null
-                ? super.findResource(name)
-                : AccessController.doPrivileged(new CreateUrlAction(code, name));
+        if (code.entry(name) != null) {
+            return AccessController.doPrivileged(new CreateUrlAction(code, name));
+        }
+        URL found = super.findResource(name);
+        withheld.resourceRequested(name, found != null);
+        return found;
     }
 
     @Override
@@ -112,6 +163,9 @@ final class JobClassLoader extends URLClassLoader {
             all.add(AccessController.doPrivileged(new CreateUrlAction(code, name)));
         }
         all.addAll(Collections.list(super.findResources(name)));
+        if (code.entry(name) == null) {
+            withheld.resourceRequested(name, !all.isEmpty());
+        }
         return Collections.enumeration(all);
     }
 

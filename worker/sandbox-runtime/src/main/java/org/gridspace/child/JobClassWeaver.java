@@ -14,8 +14,8 @@ import org.gridspace.weaving.SharedMemoryWeaver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Weaves the classes of a program that uses shared objects as they are loaded. This is a separate class so that other
- * tasks do not load the weaver. Thread-safe.
+ * Rewrites (weaves) a program's classes as they are loaded, if the program uses shared objects. This is a separate
+ * class so that other tasks do not load the weaver. Thread-safe.
  */
 final class JobClassWeaver implements ClassLookup {
     private static final String TASK_API = "org/gridspace/task/";

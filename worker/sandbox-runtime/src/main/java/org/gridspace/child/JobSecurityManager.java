@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * limits the job's threads and files, and hides the runtime's packages. Thread-safe.
  *
  * <p>The standard security manager lets code modify any thread outside the system thread group; this one restricts a
- * job to its own group. Access to other threads requires the "modifyThreadGroup" permission. No policy can grant it,
- * and the JDK's innocuous pool threads have it when they are created.
+ * job to its own group. Access to other threads requires the "modifyThreadGroup" permission. No policy can grant this
+ * permission. The JDK's own unprivileged ("innocuous") pool threads have it when they are created.
  */
 final class JobSecurityManager extends SecurityManager {
     private static final Permission OTHER_THREADS = new RuntimePermission("modifyThreadGroup");

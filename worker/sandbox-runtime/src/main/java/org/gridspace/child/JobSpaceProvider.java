@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the running task with its {@code JobSpace} and with access to shared objects. The codec is loaded on first
- * use, so a process whose tasks never use the grid does not pay for it. Thread-safe.
+ * use, so a process whose tasks never use the grid does not spend time loading it. Thread-safe.
  */
 final class JobSpaceProvider implements Supplier<JobSpace> {
     private final FrameOutput out;
@@ -30,7 +30,7 @@ final class JobSpaceProvider implements Supplier<JobSpace> {
      */
     @Nullable
     PipeRequestChannel open(
-            long jobHigh, long jobLow, int task, AccessControlContext accessContext, ClassLoader loader) {
+            long jobHigh, long jobLow, int task, AccessControlContext accessContext, JobClassLoader loader) {
         PipeRequestChannel link = task < 0
                 ? null
                 : new PipeRequestChannel(out, requestNumbers, jobHigh, jobLow, task, accessContext, loader);

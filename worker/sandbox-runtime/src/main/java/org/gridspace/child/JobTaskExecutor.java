@@ -13,6 +13,7 @@ import java.security.PrivilegedActionException;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.Frame;
 import org.gridspace.child.protocol.FrameOutput;
@@ -69,34 +70,70 @@ final class JobTaskExecutor {
     /** Handles a request and leaves the unsent reply in {@code out}. Halts the process if the job reaches a limit. */
     void handle(Frame frame, FrameOutput out, LimitExitHandler exitHandler) throws IOException {
         JobClassLoader code = loader;
-        AccessControlContext accessContext = context;
         if (frame.type() == FrameType.LOAD && code == null) {
             load(frame, out);
-        } else if (frame.type() == FrameType.RUN && code != null && accessContext != null) {
-            output.begin();
-            Subtasks.reset();
-            long jobHigh = frame.longNumber();
-            long jobLow = frame.longNumber();
-            int number = frame.number();
-            Thread.currentThread().setName("gridspace-task-".concat(Integer.toString(number)));
-            door.open(jobHigh, jobLow, number, accessContext, code);
-            ProgramStateRestorer state = program == null ? new ProgramStateRestorer(code) : program;
-            program = state;
-            run(
-                    new TaskInvocation(frame.rest(), jobHigh, jobLow, number, code, state, settings.resultBytes(), out),
-                    accessContext,
-                    out,
-                    exitHandler);
-            output.end();
+        } else if (frame.type() == FrameType.UNLOAD && code != null) {
+            loader = null;
+            context = null;
+            program = null;
+            Thread.currentThread().setContextClassLoader(JobTaskExecutor.class.getClassLoader());
+            out.begin(FrameType.UNLOADED);
+        } else if (frame.type() == FrameType.RUN && code != null) {
+            runTask(frame.longNumber(), frame.longNumber(), frame.number(), frame.rest(), out, exitHandler);
+        } else if (frame.type() == FrameType.RUN_BATCH && code != null) {
+            runBatch(frame, out, exitHandler);
         } else {
-            throw new BadFrameException("unexpected frame: ".concat(frame.type().name()));
+            throw new BadFrameException("the sandbox process received an unexpected frame: "
+                    .concat(frame.type().name()));
         }
+    }
+
+    /** Runs tasks for as long as each returns a small value and does nothing else, within the limits of a batch. */
+    private void runBatch(Frame frame, FrameOutput out, LimitExitHandler exitHandler) throws IOException {
+        long jobHigh = frame.longNumber();
+        long jobLow = frame.longNumber();
+        int number = frame.number();
+        int left = frame.number();
+        int maxValueBytes = frame.number();
+        int freeBytes = frame.number();
+        long deadline = System.nanoTime() + frame.longNumber();
+        int valueBytes;
+        do {
+            runTask(jobHigh, jobLow, number++, Objects.requireNonNull(frame.bytes()), out, exitHandler);
+            valueBytes = out.bodyBytes() - Long.BYTES;
+            freeBytes -= valueBytes;
+        } while (--left > 0
+                && out.type() == FrameType.RETURNED
+                && valueBytes <= maxValueBytes
+                && freeBytes > 0
+                && System.nanoTime() - deadline < 0
+                && exitHandler.sendAsNext(out));
+    }
+
+    private void runTask(
+            long jobHigh, long jobLow, int number, byte[] task, FrameOutput out, LimitExitHandler exitHandler)
+            throws IOException {
+        JobClassLoader code = Objects.requireNonNull(loader);
+        AccessControlContext accessContext = Objects.requireNonNull(context);
+        output.begin();
+        Subtasks.reset();
+        Thread.currentThread().setName("gridspace-task-".concat(Integer.toString(number)));
+        door.open(jobHigh, jobLow, number, accessContext, code);
+        ProgramStateRestorer state = program == null ? new ProgramStateRestorer(code) : program;
+        program = state;
+        run(
+                new TaskInvocation(task, jobHigh, jobLow, number, code, state, settings.resultBytes(), out),
+                accessContext,
+                out,
+                exitHandler);
+        output.end();
     }
 
     private void load(Frame frame, FrameOutput out) throws BadFrameException {
         String sha256 = frame.text();
         try {
             URL[] program = program(frame);
+            byte[] taskDataKey = frame.bytes();
             JobJar code = JobJar.unpack(sha256, frame.rest());
             CodeSource source = code.source();
             Permissions permissions = new Permissions();
@@ -105,7 +142,7 @@ final class JobTaskExecutor {
             }
             permissions.setReadOnly();
             ProtectionDomain domain = new ProtectionDomain(source, permissions);
-            loader = new JobClassLoader(code, program, domain, new TaskApiClassLoader(door));
+            loader = new JobClassLoader(code, program, domain, new TaskApiClassLoader(door), taskDataKey);
             if (program.length > 0) {
                 EnvironmentApplier.setSystemClassLoader(loader);
             }
@@ -130,6 +167,7 @@ final class JobTaskExecutor {
      */
     private void run(
             TaskInvocation call, AccessControlContext accessContext, FrameOutput out, LimitExitHandler exitHandler) {
+        long startNanos = System.nanoTime();
         Thread.interrupted();
         Thread.currentThread().setContextClassLoader(call.loader());
         try {
@@ -141,8 +179,11 @@ final class JobTaskExecutor {
                 }
                 door.close();
             }
-            BoundedByteStream result = call.result();
-            out.begin(FrameType.RETURNED).rest(result.array(), result.length());
+            ResultOutputStream result = call.result();
+            result.finish();
+            out.begin(FrameType.RETURNED)
+                    .longNumber(System.nanoTime() - startNanos)
+                    .rest(result.array(), result.length());
         } catch (Throwable e) { // A task may throw anything, and every throwable is reported to the worker.
             Throwable thrown = e instanceof PrivilegedActionException && e.getCause() != null ? e.getCause() : e;
             new ExceptionReporter(thrown, call, accessContext, signs).write(out, exitHandler);

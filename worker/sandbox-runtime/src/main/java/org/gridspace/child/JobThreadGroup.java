@@ -1,9 +1,9 @@
 package org.gridspace.child;
 
 /**
- * The thread group of a job, which halts the sandbox process when a thread dies because of a limit. Otherwise the rest
- * of the task might wait for that thread forever, or continue with incomplete data. A thread's own uncaught exception
- * handler, including one set by an executor, takes precedence. Thread-safe.
+ * The thread group of a job. It halts the sandbox process when a thread dies from exceeding a resource limit. Otherwise
+ * the rest of the task might wait for that thread forever, or continue with incomplete data. A thread's own uncaught
+ * exception handler, including one set by an executor, takes precedence. Thread-safe.
  */
 final class JobThreadGroup extends ThreadGroup {
     private final LimitExitHandler exitHandler;

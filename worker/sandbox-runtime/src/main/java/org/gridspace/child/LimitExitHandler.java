@@ -13,12 +13,13 @@ import org.jspecify.annotations.Nullable;
  * report, never both. Thread-safe.
  */
 final class LimitExitHandler {
+    private final WorkerPipe pipe;
     private final FrameOutput frames;
     private boolean requestStarted; // Guarded by this.
 
-    /** @param frames a writer for this object's exclusive use, on the pipe that carries the replies */
-    LimitExitHandler(FrameOutput frames) {
-        this.frames = frames;
+    LimitExitHandler(WorkerPipe pipe) {
+        this.pipe = pipe;
+        this.frames = new FrameOutput(pipe);
     }
 
     /** Records that the task thread has started to handle a request. */
@@ -29,7 +30,29 @@ final class LimitExitHandler {
     /** Sends the reply to the current request. */
     synchronized void sendReply(FrameOutput reply) throws IOException {
         requestStarted = false;
-        reply.send();
+        send(reply);
+    }
+
+    /**
+     * Sends the result of a batch's task as {@link FrameType#NEXT}, unless the worker has received another frame during
+     * the task. Returns whether it was sent, and so whether the next task must start.
+     */
+    synchronized boolean sendAsNext(FrameOutput result) throws IOException {
+        synchronized (pipe) {
+            if (pipe.hasFrameSinceReply()) {
+                return false;
+            }
+            result.setType(FrameType.NEXT);
+            send(result);
+            return true;
+        }
+    }
+
+    private void send(FrameOutput reply) throws IOException {
+        synchronized (pipe) {
+            reply.send();
+            pipe.replied();
+        }
     }
 
     /**

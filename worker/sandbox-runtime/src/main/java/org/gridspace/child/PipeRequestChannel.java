@@ -1,9 +1,6 @@
 package org.gridspace.child;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.NotSerializableException;
-import java.io.ObjectOutputStream;
 import java.security.AccessControlContext;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
@@ -20,6 +17,7 @@ import org.gridspace.task.JobSpace;
 import org.gridspace.task.heap.EmptyObjectFactory;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.HeapPort;
+import org.gridspace.travel.value.PerProcessValueCache;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +35,7 @@ final class PipeRequestChannel implements TaskRequestChannel {
     private final long jobLow;
     private final int task;
     private final AccessControlContext accessContext;
-    private final ClassLoader loader;
+    private final JobClassLoader loader;
     private final PendingTaskRequests open = new PendingTaskRequests();
     private @Nullable JobSpace space; // Guarded by this, as is the next field.
     private @Nullable HeapPort heap;
@@ -53,7 +51,7 @@ final class PipeRequestChannel implements TaskRequestChannel {
             long jobLow,
             int task,
             AccessControlContext accessContext,
-            ClassLoader loader) {
+            JobClassLoader loader) {
         this.out = out;
         this.requestNumbers = requestNumbers;
         this.jobHigh = jobHigh;
@@ -151,6 +149,54 @@ final class PipeRequestChannel implements TaskRequestChannel {
     }
 
     @Override
+    public boolean hasQuorum() {
+        return loader.hasQuorum();
+    }
+
+    @Override
+    public boolean isGuardedLibrary(Class<?> type) {
+        TaskDataGuard guard = loader.guard();
+        return guard != null && guard.isLibrary(type);
+    }
+
+    @Override
+    public byte[] seal(byte[] serialized, Object value, String purpose, long number) throws IOException {
+        TaskDataGuard guard = loader.guard();
+        return guard == null ? serialized : guard.seal(serialized, value, purpose, number);
+    }
+
+    @Override
+    public byte[] guardHooks(byte[] serialized, Object value) throws IOException {
+        TaskDataGuard guard = loader.guard();
+        return guard == null ? serialized : guard.guardHooks(serialized, value);
+    }
+
+    @Override
+    public @Nullable Object open(byte[] bytes, String purpose, long number) throws Exception {
+        TaskDataGuard guard = loader.guard();
+        return guard == null ? read(bytes) : call(new OpenCall(guard, bytes, purpose, number));
+    }
+
+    private static final class OpenCall implements Callable<@Nullable Object> {
+        private final TaskDataGuard guard;
+        private final byte[] bytes;
+        private final String purpose;
+        private final long number;
+
+        OpenCall(TaskDataGuard guard, byte[] bytes, String purpose, long number) {
+            this.guard = guard;
+            this.bytes = bytes;
+            this.purpose = purpose;
+            this.number = number;
+        }
+
+        @Override
+        public @Nullable Object call() throws IOException, ClassNotFoundException {
+            return guard.open(bytes, purpose, number);
+        }
+    }
+
+    @Override
     public HeapObject make(String type) {
         return AccessController.doPrivileged(new AllocateAction(loadJobClass(type)));
     }
@@ -200,33 +246,22 @@ final class PipeRequestChannel implements TaskRequestChannel {
 
         @Override
         public byte[] call() throws IOException {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            try (ObjectOutputStream out = new JobObjectOutputStream(bytes)) {
-                out.writeObject(object);
-            } catch (NotSerializableException e) {
-                return ObjectGraphFallback.write(object, e);
-            }
-            return bytes.toByteArray();
+            return SharedValueSerializer.write(object);
         }
     }
 
     private static final class DeserializeCall implements Callable<@Nullable Object> {
         private final byte[] bytes;
-        private final ClassLoader loader;
+        private final JobClassLoader loader;
 
-        DeserializeCall(byte[] bytes, ClassLoader loader) {
+        DeserializeCall(byte[] bytes, JobClassLoader loader) {
             this.bytes = bytes;
             this.loader = loader;
         }
 
         @Override
         public @Nullable Object call() throws IOException, ClassNotFoundException {
-            if (ObjectGraphFallback.isGraph(bytes)) {
-                return ObjectGraphFallback.read(bytes, loader);
-            }
-            try (JobObjectInputStream in = new JobObjectInputStream(bytes, loader)) {
-                return in.readObject();
-            }
+            return SharedValueSerializer.read(bytes, loader);
         }
     }
 
@@ -291,5 +326,10 @@ final class PipeRequestChannel implements TaskRequestChannel {
         synchronized (out) {
             open.end();
         }
+    }
+
+    @Override
+    public PerProcessValueCache processValues() {
+        return loader.processValues();
     }
 }

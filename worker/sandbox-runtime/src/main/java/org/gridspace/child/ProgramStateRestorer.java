@@ -14,11 +14,16 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.gridspace.graph.FlatObjectSerializer;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.TaskRandomSeeder;
+import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.JobSpace;
 import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.batch.MapBatch;
+import org.gridspace.travel.value.LargeValueCopyCache;
+import org.gridspace.travel.value.StoredPart;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,18 +35,30 @@ final class ProgramStateRestorer {
     private static final String RECREATE_PREFIX = "gridspace$make$";
     private static final String SIDE_EFFECT_PREFIX = "gridspace$begin$";
     private static final int PARTS = 4;
+    private static final Object[] NONE = {};
 
-    private final ClassLoader loader;
+    private final JobClassLoader loader;
     private final EnvironmentApplier process = new EnvironmentApplier();
     private final Map<String, Object> stored = new HashMap<>();
     private final Set<String> recreatedFields = new HashSet<>();
     private final Set<String> initializedClasses = new HashSet<>();
     private final Set<String> assignedFields = new HashSet<>();
+    private final FlatObjectSerializer.Reader flatObjects;
+    private final LargeValueCopyCache copies;
+    private final MutationDetector mutations;
     private byte[] lastConstant = {};
     private FieldSetter[] constants = {};
 
-    ProgramStateRestorer(ClassLoader loader) {
+    ProgramStateRestorer(JobClassLoader loader) {
+        this(loader, LargeValueCopyCache.Inputs.OF_RUNNING_TASK);
+    }
+
+    ProgramStateRestorer(JobClassLoader loader, LargeValueCopyCache.Inputs inputs) {
         this.loader = loader;
+        var libraries = new LibraryClasses(loader);
+        this.flatObjects = new FlatObjectSerializer.Reader(loader);
+        this.copies = new LargeValueCopyCache(loader, libraries, inputs, ReadHooks.TRUSTING);
+        this.mutations = new MutationDetector(libraries, copies);
     }
 
     /**
@@ -52,6 +69,8 @@ final class ProgramStateRestorer {
      */
     OpenedTask open(byte[] task, int number) throws IOException, ClassNotFoundException {
         TaskEnvelope parts = TaskEnvelope.of(task);
+        copies.beginTask();
+        mutations.beginTask(parts.isBodyInBlob() ? Integer.MAX_VALUE : parts.body().length);
         process.apply(parts.environment(), loader);
         if (!Arrays.equals(parts.constant(), lastConstant)) {
             constants = parts.constant().length == 0
@@ -60,10 +79,7 @@ final class ProgramStateRestorer {
             lastConstant = parts.constant();
         }
         set(constants);
-        Object[] body;
-        try (InputStream in = body(parts)) {
-            body = (Object[]) read(in, number);
-        }
+        Object[] body = body(parts, number);
         Object[] others = (Object[]) body[0];
         FieldSetter[] changing = setters(others);
         set(changing);
@@ -73,27 +89,24 @@ final class ProgramStateRestorer {
         }
         Object opened = body[1];
         if (opened instanceof byte[] serialized) {
-            try (JobObjectInputStream in = new JobObjectInputStream(serialized, loader)) {
-                opened = in.readObject();
-            }
+            opened = SharedValueSerializer.read(serialized, loader);
         }
-        return new OpenedTask(
-                opened, parts, others, body.length < 3 ? null : mutationDetector(opened, (Object[]) body[2]));
+        if (body.length > 2 && opened != null) {
+            watch(opened, (Object[]) body[2], changing);
+        }
+        if (opened instanceof MapBatch batch) {
+            mutations.watchBatch(batch);
+        }
+        return new OpenedTask(opened, parts, others);
     }
 
     /** A deserialized task, with the state needed to pack subtasks for the same program. */
-    static final class OpenedTask {
+    final class OpenedTask {
         private final @Nullable Object task;
         private final TaskEnvelope parts;
         private final Object[] others;
-        private final @Nullable MutationDetector mutationDetector;
 
-        OpenedTask(
-                @Nullable Object task,
-                TaskEnvelope parts,
-                Object[] others,
-                @Nullable MutationDetector mutationDetector) {
-            this.mutationDetector = mutationDetector;
+        OpenedTask(@Nullable Object task, TaskEnvelope parts, Object[] others) {
             this.task = task;
             this.parts = parts;
             this.others = others;
@@ -104,19 +117,27 @@ final class ProgramStateRestorer {
             return task;
         }
 
-        /**
-         * Returns a warning about modifications that the program will not see, or null if there are none or this task
-         * is not being checked.
-         */
-        @Nullable
-        String changes(@Nullable Object returned) {
-            return mutationDetector == null ? null : mutationDetector.changes(returned);
+        /** Returns whether the task has values that must be compared when it has finished. */
+        boolean isWatched() {
+            return mutations.isWatching() || copies.areInUse();
         }
 
-        /** Wraps a Java-serialized subtask with the settings and static field values that this task received. */
+        /**
+         * Compares the task's values with their initial state. Returns a warning about modifications that the program
+         * will not see, or null if there are no new ones.
+         */
+        @Nullable
+        String changes(@Nullable Object result) {
+            copies.endTask();
+            return mutations.changes(result, MapBatch.sampleOf(task, result));
+        }
+
+        /** Wraps a serialized subtask with the settings and static field values that this task received. */
         byte[] pack(byte[] subtask) {
             try {
-                byte[] body = ObjectGraph.write(new Object[] {others, subtask}, ResultWriteHooks.TASK);
+                byte[] body = ObjectGraph.write(
+                        new Object[] {others, subtask},
+                        new SubtaskWriteHooks(others.length == 0 ? Map.of() : copies.unchangedParts()));
                 return new TaskEnvelope(parts.environment(), parts.constant(), body, false).toByteArray();
             } catch (IOException e) {
                 throw new IllegalStateException(e);
@@ -124,34 +145,63 @@ final class ProgramStateRestorer {
         }
     }
 
-    private MutationDetector mutationDetector(@Nullable Object task, Object[] labels) {
-        MutationDetector mutationDetector = new MutationDetector();
-        mutationDetector.captured(task, (Object[]) labels[0]);
-        Object[] fieldLabels = (Object[]) labels[1];
-        for (int i = 0; i < fieldLabels.length; i += 2) {
-            String name = String.valueOf(fieldLabels[i]);
-            int dot = name.lastIndexOf('.');
-            try {
-                Class<?> owner = Class.forName(name.substring(0, dot), true, loader);
-                mutationDetector.add(
-                        String.valueOf(fieldLabels[i + 1]), owner.getDeclaredField(name.substring(dot + 1)), null);
-            } catch (ReflectiveOperationException | LinkageError e) {
-                continue; // This field is not checked for modifications.
-            }
+    /** Refers to the stored values that a subtask's static fields hold, instead of copying them. */
+    private static final class SubtaskWriteHooks implements WriteHooks {
+        private final Map<@Nullable Object, StoredPart> parts;
+
+        SubtaskWriteHooks(Map<@Nullable Object, StoredPart> parts) {
+            this.parts = parts;
         }
-        return mutationDetector;
+
+        @Override
+        public Object replace(Object object) {
+            StoredPart part = parts.get(object);
+            return part == null ? object : part;
+        }
+
+        @Override
+        public boolean isProgramLoader(ClassLoader other) {
+            return ResultWriteHooks.TASK.isProgramLoader(other);
+        }
     }
 
-    private static InputStream body(TaskEnvelope parts) throws IOException {
-        return parts.isBodyInBlob()
-                ? Files.newInputStream(JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8)))
-                : new ByteArrayInputStream(parts.body());
+    private void watch(Object task, Object[] labels, FieldSetter[] changing) {
+        mutations.watchCaptured(MapBatch.functionOf(task), (Object[]) labels[0]);
+        Object[] fieldLabels = (Object[]) labels[1];
+        for (int i = 0; i < fieldLabels.length; i += 2) {
+            FieldSetter setter = find(fieldLabels[i], changing);
+            setter = setter == null ? find(fieldLabels[i], constants) : setter;
+            if (setter != null && !setter.holdsCache()) {
+                mutations.watch(String.valueOf(fieldLabels[i + 1]), setter.field, null);
+            }
+        }
+    }
+
+    private static @Nullable FieldSetter find(Object key, FieldSetter[] setters) {
+        for (FieldSetter setter : setters) {
+            if (setter.key.equals(key)) {
+                return setter;
+            }
+        }
+        return null;
+    }
+
+    private Object[] body(TaskEnvelope parts, int number) throws IOException, ClassNotFoundException {
+        if (parts.isBodyInBlob()) {
+            try (InputStream in =
+                    Files.newInputStream(JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8)))) {
+                return (Object[]) read(in, number);
+            }
+        }
+        return FlatObjectSerializer.isFormatOf(parts.body())
+                ? new Object[] {NONE, flatObjects.read(parts.body())}
+                : (Object[]) read(new ByteArrayInputStream(parts.body()), number);
     }
 
     private Object read(InputStream in, int number) throws IOException, ClassNotFoundException {
         Object read = ObjectGraph.read(in, loader, new TaskReadHooks(number));
         if (read == null) {
-            throw new IOException("the task has no body");
+            throw new IOException("the serialized task is incomplete: it contains no Callable or Runnable");
         }
         return read;
     }
@@ -169,6 +219,9 @@ final class ProgramStateRestorer {
 
         @Override
         public @Nullable Object resolve(Object read) throws IOException {
+            if (read instanceof StoredPart part) {
+                return copies.resolve(part, number);
+            }
             if (read instanceof Object[] descriptor
                     && descriptor.length == PARTS
                     && TaskEnvelope.FIELD.equals(descriptor[0])) {
@@ -298,6 +351,15 @@ final class ProgramStateRestorer {
             Field constant = owner.getDeclaredField(name);
             constant.setAccessible(true);
             return constant.get(null);
+        }
+
+        /** Returns whether the field's value was made in this process, by an initializer or by an earlier task. */
+        boolean holdsCache() {
+            try {
+                return mode == TaskEnvelope.RECREATED || value == null && field.get(holder) != null;
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(key, e);
+            }
         }
 
         void set() {

@@ -2,6 +2,7 @@ package org.gridspace.child;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
 import org.gridspace.child.protocol.SandboxProcessSettings;
@@ -30,18 +31,31 @@ final class ResultOutputStream extends BoundedByteStream {
         int end = offset + length;
         while (at < end) {
             int some = Math.min(end - at, SandboxProcessSettings.RESULT_PART_BYTES - length());
+            if (length() + some >= SandboxProcessSettings.LARGE_RESULT_BYTES
+                    && buf.length < SandboxProcessSettings.RESULT_PART_BYTES) {
+                buf = Arrays.copyOf(buf, SandboxProcessSettings.RESULT_PART_BYTES);
+            }
             super.write(bytes, at, some);
             at += some;
             sendIfFull();
         }
     }
 
+    /** Called when the result is complete. Only a short remainder stays in the buffer. */
+    void finish() {
+        sendIfAtLeast(SandboxProcessSettings.LARGE_RESULT_BYTES);
+    }
+
     private void sendIfFull() {
-        if (length() < SandboxProcessSettings.RESULT_PART_BYTES) {
+        sendIfAtLeast(SandboxProcessSettings.RESULT_PART_BYTES);
+    }
+
+    private void sendIfAtLeast(int bytes) {
+        if (length() < bytes) {
             return;
         }
         try {
-            out.begin(FrameType.PART).rest(array(), length()).send();
+            out.begin(FrameType.PART).send(array(), length());
         } catch (IOException e) { // The worker has closed the pipe, and the main thread will halt the process.
             throw new UncheckedIOException(e);
         }

@@ -2,7 +2,7 @@ package org.gridspace.child;
 
 import org.gridspace.graph.WriteHooks;
 
-/** Serialization hooks for objects that a task sends to its master or to other tasks. Immutable. */
+/** Customizes the serialization of the objects that a task sends to its master or to other tasks. Immutable. */
 final class ResultWriteHooks implements WriteHooks {
     static final ResultWriteHooks TASK = new ResultWriteHooks();
 

@@ -1,19 +1,14 @@
 package org.gridspace.child;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import org.gridspace.graph.ObjectGraph;
 import org.gridspace.task.heap.HeapPort;
-import org.gridspace.task.heap.ReferencedSharedObjects;
-import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.task.heap.TaskHeaps;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the sandbox runtime to the shared object heap and finishes tasks that use it. This is a separate class so
- * that tasks without shared objects do not load the heap classes. Stateless.
+ * Connects the sandbox runtime to the shared object heap and publishes a task's changes to shared objects when the task
+ * ends. This is a separate class so that tasks without shared objects do not load the heap classes. Stateless.
  */
 final class SharedHeapBridge {
     private SharedHeapBridge() {}
@@ -44,21 +39,5 @@ final class SharedHeapBridge {
     /** Cleans up after a task, whether it succeeded or failed. */
     static void end() {
         TaskHeaps.end();
-    }
-
-    /**
-     * Serializes an object that will never be deserialized, so the shared objects that it refers to are not kept alive.
-     */
-    static void writeForComparison(@Nullable Object value, OutputStream to) throws IOException {
-        new ReferencedSharedObjects().writing(new DryRunSerialization(value, to));
-    }
-
-    private record DryRunSerialization(@Nullable Object value, OutputStream to)
-            implements SharedHeap.Serialization<OutputStream, IOException> {
-        @Override
-        public OutputStream run() throws IOException {
-            ObjectGraph.write(value, to, ResultWriteHooks.TASK);
-            return to;
-        }
     }
 }

@@ -20,6 +20,12 @@ final class TaskApiClassLoader extends ClassLoader {
     /** Also exposed, because serialized object graphs contain substitute classes from this package. */
     private static final String GRAPH = "org.gridspace.graph.";
 
+    /** Also exposed, because the tasks of a mapping are instances of these classes. */
+    private static final String BATCH = "org.gridspace.travel.batch.";
+
+    /** Also exposed, because tasks hold the handles of broadcast and per-process values. */
+    private static final String VALUES = "org.gridspace.travel.value.";
+
     private static final String ENTRIES = "net.jini.core.entry.";
 
     static {
@@ -41,7 +47,11 @@ final class TaskApiClassLoader extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        if (!name.startsWith(TASK_API) && !name.startsWith(GRAPH) && !name.startsWith(ENTRIES)) {
+        if (!name.startsWith(TASK_API)
+                && !name.startsWith(GRAPH)
+                && !name.startsWith(BATCH)
+                && !name.startsWith(VALUES)
+                && !name.startsWith(ENTRIES)) {
             throw new ClassNotFoundException(name);
         }
         boolean isFirst = name.startsWith(SHARED) && !usesSharedObjects;

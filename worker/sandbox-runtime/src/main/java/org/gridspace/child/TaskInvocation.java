@@ -1,18 +1,19 @@
 package org.gridspace.child;
 
 import java.io.IOException;
-import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.security.AccessController;
+import java.security.PrivilegedAction;
+import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import org.gridspace.child.legacy.LegacyTaskSerializer;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.task.Subtasks;
 import org.gridspace.travel.ResultHeader;
-import org.gridspace.travel.TaskEnvelope;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         return loader;
     }
 
-    BoundedByteStream result() {
+    ResultOutputStream result() {
         return result;
     }
 
@@ -71,8 +72,8 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
 
     @Override
     public @Nullable Void run() throws Exception {
-        OpenTaskAction opening = hasProgramClassPath() ? new OpenTaskAction() : null;
-        Object body = opening == null ? serialized() : AccessController.doPrivileged(opening);
+        OpenTaskAction opening = isLegacy() ? null : new OpenTaskAction();
+        Object body = opening == null ? LegacyTaskSerializer.read(task, loader) : open(opening);
         Object value;
         if (body instanceof Callable<?> callable) {
             deserialized = true;
@@ -84,29 +85,30 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         } else {
             throw new ClassCastException("a task must be a Callable or a Runnable");
         }
-        if (opening != null) {
-            opening.warnAboutMutations(value);
-        }
+
         if (loader.usesSharedObjects()) {
             SharedHeapBridge.finish(jobHigh, jobLow, new ResultWriter(value));
         } else {
             new ResultWriter(value).call();
         }
+        if (opening != null) {
+            opening.warnAboutMutations(value);
+        }
         return null;
     }
 
-    /**
-     * Returns whether the task was shipped with the program's class path, so that all classes of its objects are
-     * available.
-     */
-    boolean hasProgramClassPath() {
-        return TaskEnvelope.isEnvelope(task);
+    /** Deserializes the task. A failure is unwrapped, so that a missing class is reported as such. */
+    private static @Nullable Object open(OpenTaskAction opening) throws Exception {
+        try {
+            return AccessController.doPrivileged(opening);
+        } catch (PrivilegedActionException e) {
+            throw e.getException();
+        }
     }
 
-    private @Nullable Object serialized() throws IOException, ClassNotFoundException {
-        try (JobObjectInputStream in = new JobObjectInputStream(task, loader)) {
-            return in.readObject();
-        }
+    /** Returns whether the task uses the format of {@link LegacyTaskSerializer}, as its outcome must too. */
+    boolean isLegacy() {
+        return LegacyTaskSerializer.isFormatOf(task);
     }
 
     /**
@@ -127,7 +129,9 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         /** Prints a warning if the task modified values whose changes the program will not see. */
         @SuppressWarnings("checkstyle:RegexpSinglelineJava") // The warning is part of the task's own output.
         void warnAboutMutations(@Nullable Object returned) {
-            String changes = Objects.requireNonNull(opened).changes(returned);
+            ProgramStateRestorer.OpenedTask finished = Objects.requireNonNull(opened);
+            String changes =
+                    finished.isWatched() ? AccessController.doPrivileged(new CompareAction(finished, returned)) : null;
             if (changes != null) {
                 System.err.println(changes);
             }
@@ -135,14 +139,45 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
 
         @Override
         public byte[] apply(byte[] subtask) {
-            return Objects.requireNonNull(opened).pack(subtask);
+            return AccessController.doPrivileged(new PackAction(Objects.requireNonNull(opened), subtask));
+        }
+    }
+
+    /** Serializes the static fields of a subtask with the runtime's permissions, like a result. */
+    private static final class PackAction implements PrivilegedAction<byte[]> {
+        private final ProgramStateRestorer.OpenedTask parent;
+        private final byte[] subtask;
+
+        PackAction(ProgramStateRestorer.OpenedTask parent, byte[] subtask) {
+            this.parent = parent;
+            this.subtask = subtask;
+        }
+
+        @Override
+        public byte[] run() {
+            return parent.pack(subtask);
+        }
+    }
+
+    private static final class CompareAction implements PrivilegedAction<@Nullable String> {
+        private final ProgramStateRestorer.OpenedTask finished;
+        private final @Nullable Object returned;
+
+        CompareAction(ProgramStateRestorer.OpenedTask finished, @Nullable Object returned) {
+            this.finished = finished;
+            this.returned = returned;
+        }
+
+        @Override
+        public @Nullable String run() {
+            return finished.changes(returned);
         }
     }
 
     /** Serializes an object as a graph with a result header, for a master that has the same classes. */
-    static void write(@Nullable Object value, OutputStream to) throws IOException {
+    static void write(@Nullable Object value, OutputStream to, JobClassLoader loader) throws IOException {
         to.write(ResultHeader.blank());
-        ObjectGraph.write(value, to, ResultWriteHooks.TASK);
+        ObjectGraph.write(value, to, loader.resultHooks());
     }
 
     private final class WriteGraphAction implements PrivilegedExceptionAction<@Nullable Void> {
@@ -154,7 +189,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
 
         @Override
         public @Nullable Void run() throws IOException {
-            write(value, result);
+            write(value, result, loader);
             return null;
         }
     }
@@ -168,13 +203,11 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
 
         @Override
         public @Nullable Void call() throws Exception {
-            if (hasProgramClassPath()) {
-                return AccessController.doPrivileged(new WriteGraphAction(value));
+            if (isLegacy()) {
+                LegacyTaskSerializer.writeOutcome(value, result);
+                return null;
             }
-            try (ObjectOutputStream out = new JobObjectOutputStream(result)) {
-                out.writeObject(value);
-            }
-            return null;
+            return AccessController.doPrivileged(new WriteGraphAction(value));
         }
     }
 }

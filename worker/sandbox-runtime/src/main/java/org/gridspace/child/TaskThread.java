@@ -27,7 +27,8 @@ final class TaskThread extends Thread {
     /** Passes a request to this thread. Called by the main thread; the previous request must have been answered. */
     void submit(Frame frame) throws BadFrameException {
         if (pendingFrame != null) {
-            throw new BadFrameException("received a request before the previous one was answered");
+            throw new BadFrameException(
+                    "the sandbox process received a request from its worker before it had answered the previous one");
         }
         pendingFrame = frame;
         LockSupport.unpark(this);

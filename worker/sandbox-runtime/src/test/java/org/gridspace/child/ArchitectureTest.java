@@ -10,7 +10,7 @@ class ArchitectureTest extends ArchitectureRules {
     void child_always_importsNothingButTheJdkAndItsOwn() {
         classes()
                 .that()
-                .resideInAnyPackage("org.gridspace.child", "org.gridspace.child.protocol")
+                .resideInAnyPackage("org.gridspace.child", "org.gridspace.child.legacy", "org.gridspace.child.protocol")
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
@@ -21,9 +21,14 @@ class ArchitectureTest extends ArchitectureRules {
                         "org.gridspace.task.heap",
                         "org.gridspace.graph",
                         "org.gridspace.travel",
+                        "org.gridspace.travel.allow",
+                        "org.gridspace.travel.batch",
+                        "org.gridspace.travel.value",
+                        "org.gridspace.code.stored",
                         "org.gridspace.weaving",
                         "org.gridspace.child",
                         "org.gridspace.child.grid",
+                        "org.gridspace.child.legacy",
                         "org.gridspace.child.protocol")
                 .check(classesToCheck());
     }
@@ -45,6 +50,8 @@ class ArchitectureTest extends ArchitectureRules {
                         "org.gridspace.common",
                         "org.gridspace.entry",
                         "org.gridspace.job",
+                        "org.gridspace.travel",
+                        "org.gridspace.travel.value",
                         "org.gridspace.vocabulary",
                         "org.gridspace.vocabulary.heap",
                         "org.gridspace.wire",

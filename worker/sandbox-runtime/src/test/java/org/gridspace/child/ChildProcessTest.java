@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class ChildProcessTest {
     private static final Pattern CODEC = Pattern.compile(
-            "org/gridspace/(child/grid|task|codec|common|entry|vocabulary|weaving|wire|shaded/kryo|shaded/asm)/.*|org/gridspace/job/(SandboxDemand|TaskEntry|LaterTaskEntry).class|net/jini/core/entry/.*|com/esotericsoftware/kryo/.*|org/objectweb/asm/.*");
+            "org/gridspace/(child/grid|task|codec|common|entry|vocabulary|weaving|wire|shaded/kryo|shaded/asm)/.*|org/gridspace/job/(SandboxDemand|QueuedTaskEntry).class|net/jini/core/entry/.*|com/esotericsoftware/kryo/.*|org/objectweb/asm/.*");
 
     private Process child;
     private FrameOutput out;
@@ -94,6 +94,7 @@ class ChildProcessTest {
         out.begin(FrameType.LOAD)
                 .text(JobJar.hexOfSha256(jar.toByteArray()))
                 .number(0)
+                .bytes(null)
                 .rest(jar.toByteArray(), jar.size());
         out.send();
         assertThat(in.next(100).type()).isEqualTo(FrameType.LOADED);
@@ -154,7 +155,7 @@ class ChildProcessTest {
         try (var jar = new java.util.zip.ZipFile(image.childJar().toFile())) {
             assertThat(jar.stream().map(ZipEntry::getName))
                     .isNotEmpty()
-                    .allMatch(n -> n.matches("org/gridspace/(child|graph|travel)/.*"))
+                    .allMatch(n -> n.matches("org/gridspace/(child|code/stored|graph|travel)/.*"))
                     .noneMatch(n -> n.startsWith("org/gridspace/child/image/"))
                     .noneMatch(n -> n.startsWith("org/gridspace/child/grid/"));
         }

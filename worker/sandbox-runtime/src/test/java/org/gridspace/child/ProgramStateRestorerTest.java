@@ -57,8 +57,8 @@ class ProgramStateRestorerTest {
             JobJar code = JobJar.unpack(packed.code().sha256(), packed.code().bytes());
             URL[] program =
                     ClassPathResolver.of(Settings.class.getClassLoader()).toArray(URL[]::new);
-            here = new ProgramStateRestorer(
-                    new JobClassLoader(code, program, domain, new TaskApiClassLoader(new JobSpaceProvider(null))));
+            here = new ProgramStateRestorer(new JobClassLoader(
+                    code, program, domain, new TaskApiClassLoader(new JobSpaceProvider(null)), null));
             state = here;
         }
         return ((Callable<?>) here.open(packed.bytes(), number).task()).call();

@@ -8,7 +8,6 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.disk.TextFileDecoder;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.server.access.AccessRules;
 import org.gridspace.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +55,7 @@ public final class AccessCommand extends BaseCommand {
         try (GridLookup grid = network.lookup(err());
                 SpaceClient client = grid.connect(space)) {
             String text = client.onlooker().access(next).get();
-            if (ProcessCredentials.ofProcess() == null) {
+            if (client.credentials() == null) {
                 err().println("gridspace access: this grid has no credentials, so the rules are"
                         + " not enforced and everyone has full access");
             }

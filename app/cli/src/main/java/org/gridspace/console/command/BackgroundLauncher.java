@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.disk.Os;
+import org.gridspace.job.JobIds;
+import org.gridspace.keys.ProcessCredentials;
 
 /** Restarts the current command as a background process that outlives this process and its terminal. */
 final class BackgroundLauncher {
@@ -41,7 +43,7 @@ final class BackgroundLauncher {
      * the background process is stopped too.
      */
     LaunchResult start() throws IOException, InterruptedException {
-        UUID id = UUID.randomUUID();
+        UUID id = JobIds.create(ProcessCredentials.ofProcess()); // also the ID of the program's first job
         Path output = runs.outputOf(id);
         Process process = start(command(commandLine(), id), output);
         var end = new Thread(process::destroy, "gridspace-detach");

@@ -78,7 +78,8 @@ public final class BackupCommand extends BaseCommand {
         try (GridLookup grid = network.lookup(err())) {
             UUID id = grid.awaitSpace(space).address().spaceId();
             SpaceControl host = BackupDownloader.among(grid.members(), id)
-                    .map(text -> JeriReference.to(text, SpaceControl.class))
+                    .map(text -> JeriReference.to(
+                            text, SpaceControl.class, grid.network().identity()))
                     .orElseThrow(() -> new CommandFailedException(
                             ExitCode.FAILED,
                             "the host of '" + space + "' runs a release that does not support backups; stop the"

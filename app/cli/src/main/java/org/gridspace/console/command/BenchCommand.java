@@ -5,12 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.gridspace.benchmarks.grid.TaskBenchmark;
+import org.gridspace.benchmarks.grid.TaskOptions;
+import org.gridspace.benchmarks.grid.TaskRow;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.row.BenchmarkRow;
 import org.gridspace.benchmarks.row.BenchmarkRows;
 import org.gridspace.benchmarks.row.WorkloadScale;
 import org.gridspace.benchmarks.run.BenchOptions;
@@ -20,25 +25,30 @@ import org.gridspace.benchmarks.run.ReleaseComparison.CallCounts;
 import org.gridspace.benchmarks.run.UnpackedRelease;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.SpellingSuggester;
+import org.gridspace.console.program.MavenTools;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Implements {@code gridspace bench}, which benchmarks Gridspace against Outrigger and Redis in one run. */
+/** Implements {@code gridspace bench}, which benchmarks Gridspace against other spaces and compute grids in one run. */
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        header = "Benchmark the space against Outrigger and Redis.",
+        header = "Benchmark the space and the grid against other systems.",
         description = {
-            "Run the same workloads against several servers in turn, each in its own process:"
+            "Each benchmark is called a row. The rows that measure a space run the same workloads against several servers in turn, each in its own process:"
                     + " Gridspace; Outrigger 2.2.3 with Mahalo, once under River's service starter with a"
                     + " security manager and once with neither (outrigger-flat); Redis,"
                     + " if redis-server is installed; and a"
                     + " bare TCP echo server. The report shows the median and range over all rounds, the"
                     + " per-round ratio to Outrigger, and the performance target. Unless a row states otherwise,"
                     + " it uses 200-byte payloads, loopback and an in-memory space. All processes stop when"
-                    + " the command exits. Running all rows takes about half an hour.",
+                    + " the command exits. Running all space rows takes about half an hour.",
+            "The task rows measure tasks from submit to get on two workers, and check every result. They compare"
+                    + " Gridspace with Grid.local (local), a JDK thread pool (threads), Hazelcast 5.7.0 and Ignite"
+                    + " 2.18.0, which are downloaded from your Maven repositories when needed, and Dask and Ray, if"
+                    + " they are installed. One round of all task rows takes about a quarter of an hour.",
             "The exit code is 0 even if a target was missed or a server was unavailable."
                     + " With --check, the exit code is 1 unless all targets were met."
         })
@@ -64,7 +74,8 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
             names = "--rounds",
             paramLabel = "N",
             description = "Number of measurement rounds, 1 to 100. Each round consists of 5 short runs per"
-                    + " server. Default: 1 with --quick, 10 with --against, otherwise 3.")
+                    + " server. For the task rows, it is one run on a newly started grid."
+                    + " Default: 1 with --quick, 10 with --against, otherwise 3.")
     private @Nullable Integer rounds;
 
     @Option(
@@ -76,11 +87,34 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
 
     @Option(
             names = "--without",
-            paramLabel = "outrigger|outrigger-flat|redis|tcp",
+            paramLabel = "SYSTEM",
             split = ",",
-            description = "Servers to skip, separated by commas; outrigger skips"
-                    + " both Outrigger variants. Default: none.")
+            description =
+                    "Systems to skip, separated by commas: outrigger (both variants), outrigger-flat, redis, tcp,"
+                            + " gridspace (only in the task rows), local, threads, hazelcast, ignite, dask or ray. Default: none.")
     private List<String> without = new ArrayList<>();
+
+    @Option(
+            names = "--with",
+            paramLabel = "SYSTEM",
+            split = ",",
+            description = "Systems to run, separated by commas and named as for --without; all others are skipped."
+                    + " Default: all.")
+    private List<String> with = new ArrayList<>();
+
+    @Option(
+            names = "--size",
+            paramLabel = "PERCENT",
+            description = "Number of tasks in the task rows, as a percentage of the full number, such as 10 or 0.5."
+                    + " Default: 1 with --quick, otherwise 100.")
+    private @Nullable Double size;
+
+    @Option(
+            names = "--python",
+            paramLabel = "PROGRAM",
+            defaultValue = "python3",
+            description = "Python interpreter that has NumPy, and Dask or Ray. Default: ${DEFAULT-VALUE}.")
+    private String python;
 
     @Option(
             names = "--json",
@@ -127,7 +161,12 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
         }
         requireWritable(json);
         WorkloadScale scale = quick ? WorkloadScale.quick(times, maxEntries) : WorkloadScale.full(times, maxEntries);
-        var options = new BenchOptions(rows, scale, excludedSystems(), json);
+        double percent = size != null ? size : quick ? 1 : 100;
+        if (!(percent > 0 && percent <= 100)) {
+            throw UsageErrors.of("--size " + percent + ": must be greater than 0 and at most 100");
+        }
+        var tasks = new TaskOptions(percent, python, MavenTools::libraries);
+        var options = new BenchOptions(rows, scale, excludedSystems(), json, tasks);
         return code(new BenchRun(options, out(), this::progress).run());
     }
 
@@ -141,7 +180,7 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
     }
 
     private boolean compareWith(Path release, int pairs) throws IOException, InterruptedException {
-        if (!rows.isEmpty() || !without.isEmpty() || json != null) {
+        if (!rows.isEmpty() || !without.isEmpty() || !with.isEmpty() || size != null || json != null) {
             throw UsageErrors.of("--against runs its own operations and can be combined only"
                     + " with --only, --quick, --rounds and --check");
         }
@@ -160,9 +199,17 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
 
     @Override
     public String[] footer() {
-        return BenchmarkRows.all().stream()
-                .map(row -> String.format(Locale.ROOT, "  %-13s %s", row.name(), row.title()))
+        return rowTitles().entrySet().stream()
+                .map(row -> String.format(Locale.ROOT, "  %-13s %s", row.getKey(), row.getValue()))
                 .toArray(String[]::new);
+    }
+
+    private static Map<String, String> rowTitles() {
+        Map<String, String> titles = new LinkedHashMap<>();
+        BenchmarkRows.all().forEach(row -> titles.put(row.name(), row.title()));
+        titles.put(TaskRow.ALL, "all task rows, which are the following");
+        Stream.of(TaskRow.values()).forEach(row -> titles.put(row.text(), row.title()));
+        return titles;
     }
 
     @Override
@@ -185,8 +232,7 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
     }
 
     private static void requireRow(String name) {
-        List<String> names =
-                BenchmarkRows.all().stream().map(BenchmarkRow::name).toList();
+        List<String> names = List.copyOf(rowTitles().keySet());
         if (!names.contains(name)) {
             Optional<String> meant = SpellingSuggester.nearest(name, names);
             throw UsageErrors.of("unknown row " + name
@@ -196,17 +242,35 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
     }
 
     private Set<PeerName> excludedSystems() {
-        Set<PeerName> names = EnumSet.noneOf(PeerName.class);
-        for (String name : without) {
-            switch (name) {
-                case "outrigger" -> names.addAll(List.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT));
-                case "outrigger-flat" -> names.add(PeerName.OUTRIGGER_FLAT);
-                case "redis" -> names.add(PeerName.REDIS);
-                case "tcp" -> names.add(PeerName.TCP);
-                default ->
-                    throw UsageErrors.of("--without " + name + ": must be outrigger, outrigger-flat, redis or tcp");
-            }
+        Set<PeerName> excluded = systems("--without", without);
+        if (!with.isEmpty()) {
+            Set<PeerName> others = systems("--with", List.copyOf(systemsByName().keySet()));
+            others.removeAll(systems("--with", with));
+            excluded.addAll(others);
         }
-        return names;
+        return excluded;
+    }
+
+    private static Set<PeerName> systems(String option, List<String> names) {
+        Map<String, List<PeerName>> known = systemsByName();
+        Set<PeerName> systems = EnumSet.noneOf(PeerName.class);
+        for (String name : names) {
+            List<PeerName> named = known.get(name);
+            if (named == null) {
+                throw UsageErrors.of(option + " " + name + ": must be one of " + String.join(", ", known.keySet()));
+            }
+            systems.addAll(named);
+        }
+        return systems;
+    }
+
+    private static Map<String, List<PeerName>> systemsByName() {
+        Map<String, List<PeerName>> systems = new LinkedHashMap<>();
+        systems.put("outrigger", List.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT));
+        systems.put("outrigger-flat", List.of(PeerName.OUTRIGGER_FLAT));
+        systems.put("redis", List.of(PeerName.REDIS));
+        systems.put("tcp", List.of(PeerName.TCP));
+        TaskBenchmark.SYSTEMS.forEach(system -> systems.put(system.text(), List.of(system)));
+        return systems;
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.console.command;
 
+import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -82,9 +83,9 @@ public final class CancelCommand extends BaseCommand {
         return ExitCode.DONE.number();
     }
 
-    private void end(JobSummary chosen, GridLookup grid) throws InterruptedException {
+    private void end(JobSummary chosen, GridLookup grid) throws InterruptedException, RemoteException {
         if (chosen.isOpen()) {
-            var at = new RemoteSpace(grid.awaitSpace(chosen.space()).address());
+            RemoteSpace at = grid.awaitSpace(chosen.space()).proxy();
             var ending = new JobCanceller(at.typed(), chosen.job());
             if (!ending.askMasterToCancel(Duration.ofMillis(timeoutMillis))) {
                 ending.cancelWithoutMaster();

@@ -11,7 +11,7 @@ import org.gridspace.console.outcome.SpellingSuggester;
 
 /**
  * Suggests the entry class that the user probably meant. Handles an omitted package or enclosing class, a dot typed for
- * the dollar sign, a nested class name that the shell expanded away, and typos.
+ * the dollar sign, a nested class name that the shell removed as an unset {@code $variable}, and typos.
  */
 final class ClassNameSuggester {
     /**

@@ -10,7 +10,7 @@ import org.gridspace.console.outcome.ExitCode;
 
 /**
  * Closes a resource from a JVM shutdown hook (on SIGTERM or SIGINT) unless it was closed earlier. The hook stops
- * waiting after {@link #CLOSE_TIMEOUT}, so that the process exits within the five seconds that users rely on.
+ * waiting after {@link #CLOSE_TIMEOUT}, so that the process exits within the five seconds that users expect.
  *
  * <p>Thread-safe; the resource is closed only once.
  *
@@ -107,7 +107,7 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
         try {
             resource.close();
         } catch (Exception e) {
-            LOG.warn("cannot close a service cleanly", e);
+            LOG.warn("a service failed to close during shutdown; the process exits anyway", e);
         }
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
@@ -14,6 +15,7 @@ import org.gridspace.discovery.WaitLimit;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.ProcessCredentials;
+import org.gridspace.tracker.authority.CertificateAuthority;
 import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.http.ConsoleLoginLink;
 import org.gridspace.viewer.http.ConsoleServer;
@@ -64,9 +66,13 @@ public final class ConsoleCommand extends BaseCommand {
             return printLink(link);
         }
         GridNetwork grid = network.network();
-        ConsoleServer console =
-                ConsoleServer.start(grid.host(), PortValidator.check("--http", http), new GridSpaceDirectory(grid));
+        ConsoleServer console = ConsoleServer.start(
+                grid.host(), PortValidator.check("--http", http), new GridSpaceDirectory(grid), grid.identity());
         CloseOnShutdown.of(console);
+        MemberCredentials keys = grid.identity().credentials();
+        if (keys != null && "https".equals(console.uri().getScheme())) {
+            certify(keys, grid.advertisedHost());
+        }
         return ServiceLifecycle.serve(out(), "console - " + console.uri(), () -> {
             out().println("URL that also allows changes: " + console.unlockedUri());
             out().flush();
@@ -74,8 +80,36 @@ public final class ConsoleCommand extends BaseCommand {
         });
     }
 
+    /** Has the console's host name added to this member's certificate. Prints a warning if that fails. */
+    private void certify(MemberCredentials keys, String host) {
+        try {
+            if (CertificateAuthority.hasHostName(keys.certificate(), host)) {
+                return;
+            }
+            Optional<CertificateAuthority> authority = CertificateAuthority.of(keys);
+            if (authority.isPresent()) {
+                authority.get().renewOwnCertificate(host);
+            } else {
+                keys.renewal().requestHostName(host);
+            }
+            if (!CertificateAuthority.hasHostName(keys.certificate(), host)) {
+                warnUncertified(host, "the first machine did not confirm that it is an address of this member");
+            }
+        } catch (IOException e) {
+            warnUncertified(host, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void warnUncertified(String host, String reason) {
+        err().println("gridspace console: cannot add " + host + " to this member's certificate: " + reason
+                + ". Browsers will warn even if they trust the grid's certificate authority; compare the"
+                + " fingerprint that `gridspace console --link` prints");
+        err().flush();
+    }
+
     private int printLink(String named) throws IOException, InterruptedException {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys =
+                ProcessCredentials.forNetwork(network.insecureNetwork()).credentials();
         if (keys == null) {
             throw UsageErrors.of("--link requires credentials, but this machine has none; get"
                     + " them with `gridspace join HOST TOKEN`");

@@ -7,7 +7,10 @@ import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.verify.processes.ProductRelease;
 
-/** Describes the running release, so that verification commands can start more processes of it. */
+/**
+ * Provides the Java command and class path of the running Gridspace release, so that the {@code verify} commands can
+ * start further processes of the same release.
+ */
 final class CurrentRelease {
     /** The system property that tells workers where the sandbox's runtime image is. */
     private static final String IMAGE = "gridspace.sandbox.image";

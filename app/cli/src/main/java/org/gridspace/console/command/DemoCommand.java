@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.console.output.Json;
-import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.MemberInfo;
-import org.gridspace.discovery.WaitLimit;
 import org.gridspace.local.EmbeddedGrid;
 import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.http.ConsoleServer;
@@ -23,8 +21,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         header = "Run an example on a temporary grid on this machine.",
         description = {
-            "Start a tracker, a space and sandboxed worker processes, run an"
-                    + " example on them, and then stop them all."
+            "Start a space and a worker with sandbox processes, run an" + " example on them, and then stop them all."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class DemoCommand extends BaseCommand implements ExampleRunningCommand {
@@ -46,7 +43,7 @@ public final class DemoCommand extends BaseCommand implements ExampleRunningComm
             names = "--workers",
             paramLabel = "N",
             defaultValue = "2",
-            description = "Number of worker processes, 1 to 256. Default: ${DEFAULT-VALUE}.")
+            description = "Number of tasks that run at a time, 1 to 256. Default: ${DEFAULT-VALUE}.")
     private int workers;
 
     @Option(
@@ -87,8 +84,11 @@ public final class DemoCommand extends BaseCommand implements ExampleRunningComm
     }
 
     private int runAndStay(ExampleRunner example, EmbeddedGrid grid) throws Exception {
-        try (var pages = CloseOnShutdown.of(
-                ConsoleServer.start(grid.network().host(), 0, new GridSpaceDirectory(grid.network())))) {
+        try (var pages = CloseOnShutdown.of(ConsoleServer.start(
+                grid.network().host(),
+                0,
+                new GridSpaceDirectory(grid.network()),
+                grid.network().identity()))) {
             err().println("Web console: " + pages.get().unlockedUri());
             int exitCode = run(example, grid);
             err().println("The grid keeps running until you press Enter. Web console: "
@@ -138,14 +138,9 @@ public final class DemoCommand extends BaseCommand implements ExampleRunningComm
         });
     }
 
-    /** Returns any one of the workers; they are all configured identically. */
+    /** Returns the description of the grid's worker. */
     private MemberInfo worker(EmbeddedGrid grid, CompletableFuture<Void> ready) throws Exception {
         FutureAwaiter.await(ready);
-        try (GridLookup lookup = GridLookup.open(grid.network(), WaitLimit.standard(), err())) {
-            return lookup.workers().stream()
-                    .map(FoundMember::info)
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("no worker is registered although one is ready"));
-        }
+        return grid.workerInfo().orElseThrow(() -> new IllegalStateException("the worker process has exited"));
     }
 }

@@ -1,23 +1,26 @@
 package org.gridspace.console.command;
 
 import java.io.PrintWriter;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.console.output.Json;
 import org.gridspace.entry.PackedEntry;
 
 /**
- * Prints an entry as JSON or as text, with the class name followed by one line per field.
+ * Prints an entry as JSON or as text. The text consists of the class name and one line per field.
  *
  * @param entry the entry to print
  */
 record EntryPrinter(PackedEntry entry) {
     void print(PrintWriter out, boolean json) {
         if (json) {
-            Json.print(out, Json.object("class", entry.type().className(), "fields", ValueText.describe(entry)));
+            Json.print(
+                    out,
+                    Json.object("class", entry.type().className(), "fields", FieldValueTextConverter.describe(entry)));
             return;
         }
         out.println(entry.type().className());
-        ValueText.describe(entry).forEach((name, value) -> out.println("  " + name + "=" + Json.text(value)));
+        FieldValueTextConverter.describe(entry)
+                .forEach((name, value) -> out.println("  " + name + "=" + Json.text(value)));
         out.flush();
     }
 }

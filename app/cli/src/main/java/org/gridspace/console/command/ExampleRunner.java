@@ -10,16 +10,21 @@ import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.SpellingSuggester;
 import org.gridspace.console.output.Json;
-import org.gridspace.console.output.ProgressBar;
 import org.gridspace.examples.Example;
 import org.gridspace.examples.ExampleArgumentException;
 import org.gridspace.examples.ExampleArguments;
 import org.gridspace.examples.ExampleOption;
 import org.gridspace.grid.Grid;
+import org.gridspace.grid.ProgressBar;
+import org.gridspace.grid.ProgressMeter;
+import org.gridspace.grid.StatusLine;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Runs a bundled example with arguments that are validated before anything is started. Confined to one thread. */
+/**
+ * Validates the arguments of a bundled example before anything is started, and then runs the example. Confined to one
+ * thread.
+ */
 final class ExampleRunner {
     private final Example example;
     private final ExampleArguments arguments;
@@ -75,15 +80,17 @@ final class ExampleRunner {
     /** Runs the example. Prints its result to {@code out}, unless that is null, and its progress to {@code err}. */
     Result run(Grid grid, @Nullable PrintWriter out, PrintWriter err) throws Exception {
         var text = new StringWriter();
-        var bar = new ProgressBar(err, ProgressBar.isTerminal(), example.name());
+        var bar = new ProgressBar(
+                new StatusLine(line -> err.append(line).flush()), ProgressBar.isTerminal(), example.name());
         long start = System.nanoTime();
+        var meter = new ProgressMeter(start);
         int exitCode;
         try {
             exitCode = example.run(
                     grid,
                     arguments,
                     new PrintWriter(text, true),
-                    (done, total) -> bar.update(done, total, System.nanoTime()));
+                    (done, total) -> bar.update(meter.measure(done, total, System.nanoTime())));
         } catch (ExampleArgumentException e) {
             throw new CommandFailedException(ExitCode.USAGE, example.name() + ": " + e.getMessage(), e);
         } finally {

@@ -1,8 +1,8 @@
 package org.gridspace.console.command;
 
 /**
- * Marks a command that runs examples: its help lists them, and options that it does not recognize are passed on to the
- * example.
+ * Marks a command that runs examples. The command's help lists the examples, and options that the command does not
+ * recognize are passed on to the example.
  */
 public interface ExampleRunningCommand {
     /** Returns the descriptions of the examples as picocli footer lines. */

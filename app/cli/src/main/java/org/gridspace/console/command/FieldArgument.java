@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A command-line argument of the form {@code field=type:value} that sets one field of an entry or template. Immutable.
  *
  * @param name the field name
- * @param typeName the value's type, as accepted by {@link ValueText}
+ * @param typeName the value's type, as accepted by {@link FieldValueTextConverter}
  * @param text the value
  */
 record FieldArgument(String name, String typeName, String text) {
@@ -33,7 +33,7 @@ record FieldArgument(String name, String typeName, String text) {
         String type = argument.substring(equals + 1, colon);
         var field = new FieldArgument(
                 argument.substring(0, equals),
-                ValueText.resolveTypeName(type).orElse(type),
+                FieldValueTextConverter.resolveTypeName(type).orElse(type),
                 argument.substring(colon + 1));
         field.encoded();
         return field;
@@ -83,12 +83,12 @@ record FieldArgument(String name, String typeName, String text) {
 
     /** Returns the name of the Java class that represents values of this type. */
     String className() {
-        return ValueText.className(typeName).orElseThrow();
+        return FieldValueTextConverter.className(typeName).orElseThrow();
     }
 
     /** Returns the encoded value. An invalid value fails the command with exit code 2. */
     byte[] encoded() {
-        return UsageErrors.checking("field '" + name + "'", value -> ValueText.parse(typeName, value))
+        return UsageErrors.checking("field '" + name + "'", value -> FieldValueTextConverter.parse(typeName, value))
                 .apply(text);
     }
 }

@@ -77,7 +77,7 @@ final class GridLookup implements AutoCloseable {
 
     /** Opens a session with the space {@code name}. */
     SpaceClient connect(String name) throws IOException, InterruptedException {
-        return SpaceClient.connect(awaitSpace(name).address());
+        return SpaceClient.connect(awaitSpace(name).address(), network.identity());
     }
 
     /** Returns the web console's view of the spaces. It shares this lookup's discovery and is closed with it. */

@@ -1,6 +1,6 @@
 package org.gridspace.console.command;
 
-/** Supplies a footer for a command's help that is computed at run time. */
+/** Computes the footer of a command's help text at run time. */
 public interface HelpFooterProvider {
     /** Returns the heading of the footer as a picocli format string. */
     String footerHeading();

@@ -1,5 +1,6 @@
 package org.gridspace.console.command;
 
+import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -7,25 +8,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
+import org.gridspace.client.Held;
 import org.gridspace.client.Query;
+import org.gridspace.client.RequestRefused;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.failure.GridUnavailable;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.TaskAttempt;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels a job from outside the program that submitted it. The master is asked first. If it has exited, hangs or runs
- * the first release, it does not react; this class then cancels the tasks one by one, as the master would, and removes
- * the job's entry so that no worker continues the job. Confined to one thread.
+ * Cancels a job from outside the program that submitted it. This class first asks that program (the master) to cancel
+ * the job. A master does not react if it has exited, hangs or runs the first Gridspace release. In that case, this
+ * class cancels the tasks one by one, as the master would, and removes the job's entry so that no worker continues the
+ * job. Confined to one thread.
  */
 final class JobCanceller {
     /** The lease of the cancellation requests and results that this class writes. */
@@ -35,15 +45,21 @@ final class JobCanceller {
     /** The time to keep cancelling tasks; longer than a worker needs to stop a task. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final int BATCH_SIZE = 1_000;
+    /** The entry classes of tasks. The last two are those of the previous release. */
+    private static final List<Class<? extends Entry>> TASK_TYPES =
+            List.of(QueuedTaskEntry.class, LaterTaskEntry.class, TaskEntry.class);
+
+    private static final int BATCH_SIZE = 100;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final TypedSpace space;
+    private final SpaceClient client;
     private final UUID job;
     /** The tasks for which a cancellation request has been written. */
     private final Set<Integer> notifiedTasks = new HashSet<>();
 
-    JobCanceller(TypedSpace space, UUID job) {
+    JobCanceller(TypedSpace space, UUID job) throws RemoteException {
+        this.client = space.standard().client();
         this.space = space;
         this.job = job;
     }
@@ -86,28 +102,53 @@ final class JobCanceller {
      */
     private int withdraw() throws InterruptedException {
         int count = 0;
-        List<Query<? extends Entry>> tasks = List.of(queryForJob(TaskEntry.class), queryForJob(LaterTaskEntry.class));
-        List<Entry> taken = space.takeAll(tasks, BATCH_SIZE, Duration.ZERO);
-        while (!taken.isEmpty()) {
-            List<Entry> results = new ArrayList<>();
-            for (Entry task : taken) {
-                Integer number = number(task);
-                if (number != null) {
-                    results.add(ResultEntry.of(job, number, ResultEntry.Kind.CANCELLED));
+        for (Class<? extends Entry> type : TASK_TYPES) {
+            for (List<Held<? extends Entry>> batch = lease(type); !batch.isEmpty(); batch = lease(type)) {
+                List<CompletableFuture<?>> commits = new ArrayList<>();
+                for (Held<? extends Entry> task : batch) {
+                    List<ResultEntry> result = cancelled(task.entry());
+                    commits.add(task.commit(result, LEASE.toMillis()));
+                    count += task.entry() instanceof QueuedTaskEntry queued && queued.count != null
+                            ? queued.count
+                            : result.size();
                 }
+                await(CompletableFuture.allOf(commits.toArray(CompletableFuture[]::new)));
             }
-            if (!results.isEmpty()) {
-                space.writeAll(results, LEASE);
-            }
-            count += results.size();
-            taken = space.takeAll(tasks, BATCH_SIZE, Duration.ZERO);
         }
         return count;
     }
 
-    /** Returns the task's number, or null for a subtask. */
-    private static @Nullable Integer number(Entry task) {
-        return task instanceof TaskEntry usual ? usual.number : ((LaterTaskEntry) task).number;
+    /** Leases some of the queued tasks, because a space accepts a result only under the lease of its task. */
+    private List<Held<? extends Entry>> lease(Class<? extends Entry> type) throws InterruptedException {
+        List<CompletableFuture<? extends Optional<? extends Held<? extends Entry>>>> takes = new ArrayList<>();
+        for (int i = 0; i < BATCH_SIZE; i++) {
+            takes.add(client.takeHeldBy(queryForJob(type), 0, LEASE.toMillis()).future());
+        }
+        List<Held<? extends Entry>> leased = new ArrayList<>();
+        for (var take : takes) {
+            await(take).ifPresent(leased::add);
+        }
+        return leased;
+    }
+
+    private <T> T await(CompletableFuture<T> reply) throws InterruptedException {
+        try {
+            return reply.get();
+        } catch (ExecutionException e) {
+            PolicyDenied denial = RequestRefused.denialOf(e);
+            throw denial != null
+                    ? denial
+                    : new GridUnavailable("cannot cancel the tasks of job " + job + ": " + e.getCause(), e);
+        }
+    }
+
+    /** Returns the result that cancels a task; none for a subtask. */
+    private List<ResultEntry> cancelled(Entry leased) {
+        if (leased instanceof QueuedTaskEntry task) {
+            return task.number == null ? List.of() : List.of(TaskResultEntry.of(task, ResultEntry.Kind.CANCELLED));
+        }
+        Integer number = leased instanceof TaskEntry plain ? plain.number : ((LaterTaskEntry) leased).number;
+        return number == null ? List.of() : List.of(ResultEntry.of(job, number, ResultEntry.Kind.CANCELLED));
     }
 
     /**
@@ -130,7 +171,12 @@ final class JobCanceller {
     /** Returns whether any task is still queued or leased by a worker, waiting briefly for leased ones. */
     private boolean isAnyLeft() throws InterruptedException {
         Duration moment = Duration.ofMillis(300);
-        return isThere(TaskEntry.class, moment) || isThere(LaterTaskEntry.class, moment);
+        for (Class<? extends Entry> type : TASK_TYPES) {
+            if (isThere(type, moment)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isThere(Class<? extends Entry> type, Duration timeout) throws InterruptedException {

@@ -41,7 +41,7 @@ final class JobListing {
                 : List.of(grid.awaitSpace(space));
         List<JobSummary> lines = new ArrayList<>();
         for (FoundSpace found : spaces) {
-            lines.addAll(new JobInspector(found.address(), workers).lines(System.currentTimeMillis()));
+            lines.addAll(new JobInspector(found.proxy(), workers).lines(System.currentTimeMillis()));
         }
         return new JobListing(lines);
     }

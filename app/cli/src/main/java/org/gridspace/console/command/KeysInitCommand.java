@@ -45,7 +45,8 @@ public final class KeysInitCommand extends BaseCommand {
         LocalCredentials.notifyNode(out());
         out().println(
                         LocalCredentials.hasNode()
-                                ? "next: gridspace keys issue NAME --role node"
+                                ? "next: gridspace keys issue NAME --role node --owner " + first.owner()
+                                        + " for your own machines, or --role lender for a lent machine"
                                 : "next: gridspace node, or gridspace tracker --host ADDRESS; then gridspace keys issue NAME --role ROLE");
         return ExitCode.DONE.number();
     }

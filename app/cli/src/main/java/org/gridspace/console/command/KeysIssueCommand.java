@@ -21,6 +21,7 @@ import org.gridspace.keys.Member;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.Role;
 import org.gridspace.tracker.authority.CertificateAuthority;
+import org.gridspace.tracker.authority.MemberRecord;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         header = "Create a token that lets another machine join the grid.",
         description = "Print the `gridspace join` command to run on the new machine."
-                + " The token in the command can be used once.")
+                + " The token in the command can be used once. Also print what the new member will be trusted with.")
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class KeysIssueCommand extends BaseCommand {
     @Mixin
@@ -48,17 +49,17 @@ public final class KeysIssueCommand extends BaseCommand {
             paramLabel = "ROLE",
             split = ",",
             defaultValue = "user",
-            description = "Roles of the new member, separated by commas: user (runs programs), worker"
-                    + " (runs tasks), host (serves spaces), admin (may do everything), or node"
-                    + " (short for host,worker,user). Default: ${DEFAULT-VALUE}.")
+            description = "Roles of the new member, separated by commas: user (runs programs), lender (only runs"
+                    + " tasks; for a lent machine), worker (runs tasks and uses entries), host (serves spaces),"
+                    + " admin (may do everything), or node (short for host,worker,user)."
+                    + " Default: ${DEFAULT-VALUE}.")
     private List<String> roles;
 
     @Option(
             names = "--owner",
             paramLabel = "OWNER",
             description = "Owner of the new machine. Members with the same owner fully trust"
-                    + " each other's tasks and results. Default: NAME if the roles"
-                    + " include user, otherwise the owner of this machine.")
+                    + " each other's tasks and results. Default: a new owner with the same name as the member.")
     private @Nullable String owner;
 
     @Option(
@@ -84,23 +85,56 @@ public final class KeysIssueCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        Set<Role> memberRoles = roles.stream()
-                .flatMap(word -> word.equalsIgnoreCase("node") ? Stream.of("host", "worker", "user") : Stream.of(word))
-                .map(UsageErrors.checking("--role", Role::of))
-                .collect(Collectors.toSet());
+        Set<Role> memberRoles = parseRoles();
         Duration validity = valid == null
                 ? CertificateAuthority.DEFAULT_TOKEN_LIFETIME
                 : UsageErrors.checking("--valid", WaitLimit::parse).apply(valid);
         CertificateAuthority authority = LocalCredentials.authority();
         Member issuer = authority.own().member();
-        String ownerName = owner != null ? owner : memberRoles.contains(Role.USER) ? name : issuer.owner();
+        String ownerName = owner != null ? owner : name;
         Member member = UsageErrors.validate(() ->
                 new Member(issuer.grid(), LocalCredentials.name(name), memberRoles, LocalCredentials.name(ownerName)));
+        String trust = MemberRightsSummary.of(member, sharesOwner(authority, member));
         if (into != null) {
-            return writeCredentials(authority, member, new CredentialsDirectory(into.toAbsolutePath()));
+            return writeCredentials(authority, member, trust, new CredentialsDirectory(into.toAbsolutePath()));
         } else if (tracker != null) {
             throw UsageErrors.of("--tracker requires --into");
         }
+        return printToken(authority, member, trust, validity);
+    }
+
+    private Set<Role> parseRoles() {
+        Set<Role> parsed = roles.stream()
+                .flatMap(word -> word.equalsIgnoreCase("node") ? Stream.of("host", "worker", "user") : Stream.of(word))
+                .map(UsageErrors.checking("--role", Role::of))
+                .collect(Collectors.toSet());
+        if (parsed.contains(Role.LENDER) && parsed.size() > 1) {
+            throw UsageErrors.of("--role: lender cannot be combined with other roles, because a lender only runs"
+                    + " tasks; issue a separate member for the other roles");
+        }
+        return parsed;
+    }
+
+    /** Returns whether the member's owner is not its own alone. Only {@code --owner} can make a member share one. */
+    private boolean sharesOwner(CertificateAuthority authority, Member member) throws IOException {
+        Optional<Member> other = authority.members().stream()
+                .map(MemberRecord::member)
+                .filter(each ->
+                        each.owner().equals(member.owner()) && !each.name().equals(member.name()))
+                .findFirst();
+        if (owner == null && other.isPresent()) {
+            throw new CommandFailedException(
+                    ExitCode.TAKEN,
+                    member.name() + " is already the owner of the member "
+                            + other.get().name()
+                            + "; choose another name, or add --owner " + member.owner()
+                            + " if both machines should fully trust each other");
+        }
+        return other.isPresent() || !member.owner().equals(member.name());
+    }
+
+    private int printToken(CertificateAuthority authority, Member member, String trust, Duration validity)
+            throws IOException {
         boolean isInvited = authority.members().stream()
                 .anyMatch(each -> each.member().name().equals(member.name()));
         String token = issue(authority, member, validity).text();
@@ -119,6 +153,8 @@ public final class KeysIssueCommand extends BaseCommand {
                             member.name(),
                             "owner",
                             member.owner(),
+                            "trust",
+                            trust,
                             "token",
                             token,
                             "until",
@@ -129,16 +165,14 @@ public final class KeysIssueCommand extends BaseCommand {
         }
         err().println("Token for " + member + ", valid for one use until " + until
                 + (known.isEmpty() ? ". Replace HOST with the address of this machine's tracker." : "."));
-        if (owner == null && member.owner().equals(issuer.owner())) {
-            err().println("This member's results are trusted like this machine's"
-                    + " own. If the machine belongs to someone else, issue" + " the token again with --owner NAME.");
-        }
+        err().println(trust);
         err().flush();
         out().println(line);
         return ExitCode.DONE.number();
     }
 
-    private int writeCredentials(CertificateAuthority authority, Member member, CredentialsDirectory folder)
+    private int writeCredentials(
+            CertificateAuthority authority, Member member, String trust, CredentialsDirectory folder)
             throws IOException {
         Optional<HostPort> place = tracker == null
                 ? authority.own().folder().tracker()
@@ -162,10 +196,13 @@ public final class KeysIssueCommand extends BaseCommand {
                             member.name(),
                             "owner",
                             member.owner(),
+                            "trust",
+                            trust,
                             "keys",
                             folder.path().toString()));
         } else {
             out().println("wrote the credentials of " + member + " to " + folder.path());
+            out().println(trust);
         }
         return ExitCode.DONE.number();
     }

@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypeCount;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 
 /**
- * Holds the entry types that a space knows, including their superclasses, and checks command-line templates and entries
- * against them. Immutable.
+ * Holds the entry types that are defined in a space, including their superclasses. Validates the templates and entries
+ * given on the command line against these types. Immutable.
  */
 final class KnownEntryTypes {
     private static final Set<String> PRIMITIVE =
@@ -128,11 +128,12 @@ final class KnownEntryTypes {
                         + (names.isEmpty() ? "; it has no fields" : "; available fields: " + names);
             }
             String typeName = declared.get(position).typeName();
-            Optional<String> held = ValueText.className(typeName); // for example, Integer for a record's int
+            Optional<String> held =
+                    FieldValueTextConverter.className(typeName); // for example, Integer for a record's int
             if (held.isPresent() && !held.get().equals(field.className())) {
                 return "field '" + field.name() + "' of " + type.className() + " is of type "
                         + EntryType.sourceName(typeName) + " and cannot hold a value of type " + field.typeName()
-                        + ValueText.resolveTypeName(typeName)
+                        + FieldValueTextConverter.resolveTypeName(typeName)
                                 .map(own -> "; use " + field.name() + "=" + own + ":" + field.text())
                                 .orElse("");
             }

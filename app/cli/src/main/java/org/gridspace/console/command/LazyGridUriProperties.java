@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the system properties so that {@code gridspace.uri} is resolved lazily, when the program first reads it. A
- * program that starts its own grid therefore does not need or wait for another one. Thread-safe.
+ * program that starts its own grid therefore does not need an existing grid or wait for one. Thread-safe.
  */
 final class LazyGridUriProperties extends Properties implements AutoCloseable {
     /** The name of the property, which programs use in {@code Grid.connect(System.getProperty(…))}. */

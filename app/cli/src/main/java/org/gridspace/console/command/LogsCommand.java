@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.Query;
-import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
@@ -87,7 +86,7 @@ public final class LogsCommand extends BaseCommand {
                         "job " + chosen.name() + " has no task " + task + "; it has "
                                 + QuantityFormat.count(chosen.submitted(), "task", "tasks") + ", numbered from 0");
             }
-            show(new RemoteSpace(grid.awaitSpace(chosen.space()).address()).typed(), chosen);
+            show(grid.awaitSpace(chosen.space()).proxy().typed(), chosen);
         }
         return ExitCode.DONE.number();
     }

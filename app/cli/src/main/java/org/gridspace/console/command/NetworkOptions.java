@@ -10,6 +10,7 @@ import org.gridspace.discovery.Gossip;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -80,7 +81,7 @@ class NetworkOptions extends BindOptions {
         try {
             return insecureNetwork() || !groups().equals(GridNetwork.PUBLIC_GROUP)
                     ? List.of()
-                    : TrackerAddress.ofKeys();
+                    : TrackerAddress.ofKeys(ProcessCredentials.forNetwork(false));
         } catch (IOException e) {
             throw new CommandFailedException(
                     ExitCode.USAGE, e.getMessage() + "; specify the tracker with --tracker", e);

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.gridspace.console.outcome.ExitCode;
-import org.gridspace.console.project.NewProject;
+import org.gridspace.console.project.ProjectCreator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -34,7 +34,7 @@ public final class NewCommand extends BaseCommand {
             throw UsageErrors.of(
                     folder + (Files.isDirectory(place) ? " is not empty" : " is a file") + "; choose another name");
         }
-        NewProject made = NewProject.in(place);
+        ProjectCreator made = ProjectCreator.in(place);
         out().println("Created the Maven project " + folder + " and installed Gridspace " + made.version() + " into "
                 + made.repository() + ". To build and run it:");
         if (!place.equals(Path.of("").toAbsolutePath())) {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Base class of {@code gridspace node status|pause|resume|limit}; sends an admin command to the running node and prints
+ * Base class of {@code gridspace node status|pause|resume|limit}. Sends an admin command to the running node and prints
  * the resulting status.
  */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
@@ -51,7 +51,7 @@ abstract class NodeAdminCommand extends BaseCommand {
         if (nodes.stream().anyMatch(node -> !node.containsKey("pid"))) {
             throw new CommandFailedException(
                     ExitCode.UNREACHABLE,
-                    "the node for an additional grid does not respond; it will apply"
+                    "this machine's node for an additional grid (joined with --further) does not respond; it will apply"
                             + " the pause and limit settings when it starts");
         }
     }
@@ -134,7 +134,7 @@ abstract class NodeAdminCommand extends BaseCommand {
     @Command(
             name = "pause",
             mixinStandardHelpOptions = true,
-            header = "Stop running tasks on this machine's node.",
+            header = "Pause this machine's node, so that it runs no tasks.",
             description = "Return the node's running tasks to the grid, so that other workers"
                     + " run them, and take no new tasks. The node's space keeps"
                     + " running. The node stays paused after a restart.")
@@ -158,7 +158,8 @@ abstract class NodeAdminCommand extends BaseCommand {
             name = "resume",
             mixinStandardHelpOptions = true,
             header = "Let a paused node run tasks again.",
-            description = "Resume taking tasks, subject to the node's settings and limit.")
+            description =
+                    "Resume taking tasks. The node's settings and any limit set with `gridspace node limit` still apply.")
     static final class Resume extends NodeAdminCommand {
         @Override
         String adminCommand() {

@@ -9,6 +9,7 @@ import org.gridspace.console.node.NodeConfig;
 import org.gridspace.discovery.Gossip;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.host.SpaceHostConfig;
 import org.gridspace.server.host.StorageConfig;
 import org.gridspace.tracker.relay.Relay;
@@ -105,7 +106,8 @@ final class NodeOptions {
             names = "--work",
             paramLabel = "true|false",
             arity = "1",
-            description = "Whether to run tasks. With credentials, this requires the worker role. Default: true.")
+            description =
+                    "Whether to run tasks. With credentials, this requires the role worker, lender or admin. Default: true.")
     private boolean works = true;
 
     @Mixin
@@ -159,7 +161,7 @@ final class NodeOptions {
     private NodeConfig.@Nullable SpaceSettings hosting() {
         String name = space;
         if (name != null) {
-            UsageErrors.validate(() -> new SpaceHostConfig(name, GridNetwork.loopback(), 0, 0));
+            UsageErrors.validate(() -> new SpaceHostConfig(name, GridNetwork.loopback(Identity.ANONYMOUS), 0, 0));
         }
         var hosting = new NodeConfig.SpaceSettings(name, PortValidator.check("--port", port), keeping.storage());
         StorageConfig kept = hosting.storage();

@@ -20,6 +20,6 @@ public final class PolicyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: explain");
+        throw new ParameterException(spec.commandLine(), "missing subcommand; run `gridspace policy explain`");
     }
 }

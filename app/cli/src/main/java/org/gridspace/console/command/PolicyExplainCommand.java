@@ -70,7 +70,7 @@ public final class PolicyExplainCommand extends BaseCommand {
         SandboxProbe reached = reached(preview.withoutAbsentPaths(), asked);
         SandboxLevel about = asked == null ? reached.level() : asked;
         if (about == null) {
-            throw new IllegalStateException("the sandbox was opened but has no level");
+            throw new IllegalStateException("internal error: the sandbox was opened, but reports no sandbox level");
         }
         PolicyExplanation explanation = PolicyExplanation.of(preview.profile(), about);
         if (output.json()) {

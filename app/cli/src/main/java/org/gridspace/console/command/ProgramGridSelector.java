@@ -10,7 +10,6 @@ import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.local.EmbeddedGrid;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +81,9 @@ final class ProgramGridSelector implements AutoCloseable {
      * host's space, and only if other machines can reach it.
      */
     private static boolean mayHaveOwnSpace(GridNetwork network) {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys = network.identity().credentials();
         return keys == null
-                || network.areTrackersHere()
+                || network.areTrackersHere() && keys.member().serves()
                 || !network.isLoopback() && keys.member().roles().contains(Role.ADMIN);
     }
 

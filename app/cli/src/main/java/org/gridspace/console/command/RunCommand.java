@@ -55,8 +55,8 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
             names = "--space",
             paramLabel = "NAME",
             description = "Name of the space to use. Default: the space of this machine's node, if"
-                    + " there is one. Otherwise, a temporary space in this process, or, in"
-                    + " a grid with credentials, the grid's only space.")
+                    + " there is one. Without a node, the program uses a temporary space in this process."
+                    + " In a grid with credentials, it uses the grid's only space instead.")
     private @Nullable String space;
 
     @Option(

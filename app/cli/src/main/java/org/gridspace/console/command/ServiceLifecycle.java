@@ -6,8 +6,8 @@ import java.util.concurrent.CountDownLatch;
 import org.gridspace.console.outcome.ExitCode;
 
 /**
- * Announces that a service is ready and blocks until it stops, or until a signal stops the process and runs its
- * {@link CloseOnShutdown}.
+ * Announces that a service is ready, and then blocks until the service stops. If a signal ends the process first,
+ * {@link CloseOnShutdown} closes the service.
  */
 final class ServiceLifecycle {
     private ServiceLifecycle() {}

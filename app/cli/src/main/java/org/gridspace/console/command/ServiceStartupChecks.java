@@ -14,12 +14,11 @@ import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.MemberSocket;
 import org.gridspace.keys.NotAdmitted;
-import org.gridspace.keys.ProcessCredentials;
 
 /**
- * Performs the checks and waits that precede a service's READY line: revocation, leader election and the first
- * registration with a tracker. Does not wait for trackers that are down; it logs a warning, and the service keeps
- * retrying in the background.
+ * Runs the startup checks before a service prints its READY line: checks that the service's credentials are not
+ * revoked, and waits for a leader to be elected and for the first registration with a tracker. Does not wait for
+ * trackers that are down; a warning is logged, and the service keeps trying to register in the background.
  */
 final class ServiceStartupChecks {
     private static final Logger LOG = LogManager.getLogger(ServiceStartupChecks.class);
@@ -81,7 +80,7 @@ final class ServiceStartupChecks {
      * @throws NotAdmitted if a tracker reports that they are revoked
      */
     static void requireNotRevoked(GridNetwork network) throws NotAdmitted {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys = network.identity().credentials();
         if (keys == null) {
             return;
         }

@@ -17,7 +17,10 @@ import org.gridspace.viewer.model.OwnerUsageSummary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Implements {@code gridspace shares}, which shows how much CPU time each owner has used and is owed. */
+/**
+ * Implements {@code gridspace shares}, which shows how much worker CPU time each owner's tasks have used. The command
+ * also shows how much CPU time each worker owes an owner in return for work done by that owner's workers.
+ */
 @Command(
         name = "shares",
         mixinStandardHelpOptions = true,

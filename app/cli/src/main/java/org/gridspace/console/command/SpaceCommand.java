@@ -4,16 +4,15 @@ import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.FatalErrorHandler;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.LocalHttp;
-import org.gridspace.keys.ProcessCredentials;
+import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.backup.BackupInfo;
-import org.gridspace.server.backup.RestoreSeed;
+import org.gridspace.server.backup.RestoredSpaceState;
 import org.gridspace.server.host.RestoreSource;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
@@ -110,16 +109,14 @@ public final class SpaceCommand extends BaseCommand {
         GridNetwork grid = network.network();
         network.warnIfInsecure(err());
         ServiceStartupChecks.requireNotRevoked(grid);
-        if (via != null
-                && (ProcessCredentials.ofProcess() == null
-                        || !Objects.requireNonNull(ProcessCredentials.ofProcess())
-                                .member()
-                                .serves())) {
+        MemberCredentials keys = grid.identity().credentials();
+        if (via != null && (keys == null || !keys.member().serves())) {
             throw UsageErrors.of("--relay requires credentials with the host role");
-        } else if (via == null
-                && ProcessCredentials.ofProcess() != null
-                && grid.isLoopback()
-                && !grid.areTrackersHere()) {
+        } else if (keys != null && !keys.member().serves() && grid.isLoopback()) {
+            err().println("gridspace: " + keys.member() + " lacks the host role, so the grid's trackers will not"
+                    + " list this space, and other members cannot use it");
+            err().flush();
+        } else if (via == null && keys != null && grid.isLoopback() && !grid.areTrackersHere()) {
             err().println("gridspace: other machines cannot reach this space unless you specify --host ADDRESS");
             err().flush();
         }
@@ -135,7 +132,7 @@ public final class SpaceCommand extends BaseCommand {
         CloseOnShutdown.of(host);
         if (via != null) {
             var own = new HostPort(host.address().host(), host.address().port());
-            CloseOnShutdown.of(RelayClient.open(own, true, () -> List.of(via), host::reachedAt));
+            CloseOnShutdown.of(RelayClient.open(grid.identity(), own, true, () -> List.of(via), host::reachedAt));
         }
         ConsoleServer pages = console == null ? null : startConsole(host, grid, console);
         ServiceStartupChecks.awaitLeader(name, host::awaitLeader, host::otherReplicaHosts);
@@ -159,12 +156,13 @@ public final class SpaceCommand extends BaseCommand {
         ConsoleServer pages = ConsoleServer.start(
                 grid.host(),
                 PortValidator.check("--console", port),
-                new SingleSpaceDirectory(host.address(), new GridSpaceDirectory(grid)));
+                new SingleSpaceDirectory(host.address(), grid.identity(), new GridSpaceDirectory(grid)),
+                grid.identity());
         CloseOnShutdown.of(pages);
         return pages;
     }
 
-    private @Nullable RestoreSeed restoring() throws IOException {
+    private @Nullable RestoredSpaceState restoring() throws IOException {
         if (restore == null) {
             return null;
         }
@@ -182,7 +180,7 @@ public final class SpaceCommand extends BaseCommand {
         return found.seed();
     }
 
-    private SpaceHost start(SpaceHostConfig config, @Nullable RestoreSeed seed) throws Exception {
+    private SpaceHost start(SpaceHostConfig config, @Nullable RestoredSpaceState seed) throws Exception {
         LocalHttp.dropSlow();
         try {
             return SpaceHost.start(config, seed);

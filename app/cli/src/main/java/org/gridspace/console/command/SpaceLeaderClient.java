@@ -11,20 +11,21 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.discovery.FoundMember;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.host.KnownHosts;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.server.replication.peers.ReplicaSet;
 import org.gridspace.vocabulary.HostPort;
 
 /**
- * Queries the leader of a space for its replica hosts and asks it to replace one.
+ * Asks the leader of a space to list the space's replica hosts or to replace one of them.
  *
  * @param space the ID of the space
  * @param host the leader
  * @param hosts all hosts that the trackers list
  * @param replicaSet the replica hosts of the space
  */
-record SpaceLeaderClient(UUID space, HostPeer host, KnownHosts hosts, ReplicaSet replicaSet) {
+record SpaceLeaderClient(UUID space, HostPeer host, KnownHosts hosts, ReplicaSet replicaSet, Identity identity) {
     private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
 
     /**
@@ -41,7 +42,12 @@ record SpaceLeaderClient(UUID space, HostPeer host, KnownHosts hosts, ReplicaSet
             String problem;
             if (host.isPresent()) {
                 try {
-                    return new SpaceLeaderClient(at.spaceId(), host.get(), hosts, query(grid, at, host.get(), err));
+                    return new SpaceLeaderClient(
+                            at.spaceId(),
+                            host.get(),
+                            hosts,
+                            query(grid, at, host.get(), err),
+                            grid.network().identity());
                 } catch (IOException e) {
                     problem = String.valueOf(e.getMessage());
                 }
@@ -63,7 +69,11 @@ record SpaceLeaderClient(UUID space, HostPeer host, KnownHosts hosts, ReplicaSet
             throws IOException {
         var answered = SlowWaitNotice.schedule(err, host.address() + ", the leader of " + at.name() + ", to respond");
         try {
-            return ReplicaSet.of(at.spaceId(), host.address(), grid.limit().longest());
+            return ReplicaSet.of(
+                    at.spaceId(),
+                    host.address(),
+                    grid.limit().longest(),
+                    grid.network().identity());
         } finally {
             answered.complete(null);
         }
@@ -73,7 +83,7 @@ record SpaceLeaderClient(UUID space, HostPeer host, KnownHosts hosts, ReplicaSet
     ReplicaSet replace(HostPeer hostToReplace, HostPeer replacement, PrintWriter err) {
         var done = SlowWaitNotice.schedule(err, replacement.address() + " to receive a full copy of the space");
         try {
-            return ReplicaSet.replace(space, host.address(), hostToReplace.id(), replacement);
+            return ReplicaSet.replace(space, host.address(), hostToReplace.id(), replacement, identity);
         } catch (IOException e) {
             throw new CommandFailedException(ExitCode.UNREACHABLE, String.valueOf(e.getMessage()), e);
         } finally {

@@ -13,7 +13,7 @@ import org.gridspace.failure.PolicyDenied;
 import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
 import org.gridspace.viewer.model.SpaceOverview;
-import org.gridspace.viewer.model.SpaceView;
+import org.gridspace.viewer.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,21 +59,21 @@ public final class StatsCommand extends BaseCommand {
                 throw new CommandFailedException(
                         ExitCode.FAILED, "no space is registered; start one with `gridspace space NAME`");
             }
-            var sights = new ArrayList<SpaceView>();
+            var sights = new ArrayList<SpacePoller>();
             try {
-                names.forEach(name -> sights.add(new SpaceView(name, spaces)));
-                sights.forEach(SpaceView::refresh);
+                names.forEach(name -> sights.add(new SpacePoller(name, spaces)));
+                sights.forEach(SpacePoller::refresh);
                 CompletableFuture.runAsync(
-                                () -> sights.forEach(SpaceView::refresh),
+                                () -> sights.forEach(SpacePoller::refresh),
                                 CompletableFuture.delayedExecutor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS))
                         .get();
                 PolicyDenied denial = sights.get(0).denial();
                 if (denial != null && sights.size() == 1) {
                     throw denial;
                 }
-                print(sights.stream().map(SpaceView::overview).toList());
+                print(sights.stream().map(SpacePoller::overview).toList());
             } finally {
-                sights.forEach(SpaceView::close);
+                sights.forEach(SpacePoller::close);
             }
         }
         return ExitCode.DONE.number();

@@ -13,7 +13,6 @@ import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.CertificateService;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.gridspace.tracker.authority.CertificateAuthority;
@@ -88,11 +87,12 @@ public final class TrackerCommand extends BaseCommand {
                 network.groups(),
                 network.insecureNetwork()));
         network.warnIfInsecure(err());
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys = config.identity().credentials();
         List<TrackerAddress> others = trackers.stream()
                 .map(UsageErrors.checking("--tracker", TrackerAddress::parse))
                 .toList();
-        UsageErrors.validate(() -> new GridNetwork(others, List.of(), config.host(), config.insecureNetwork()));
+        UsageErrors.validate(
+                () -> new GridNetwork(others, List.of(), config.host(), config.insecureNetwork(), config.identity()));
         long rate = relayRate == null ? 0 : NodeOptions.rate("--relay-rate", relayRate);
         if (rate > 0 && keys == null) {
             throw UsageErrors.of("--relay-rate requires credentials, because a relay forwards only encrypted traffic");
@@ -104,11 +104,12 @@ public final class TrackerCommand extends BaseCommand {
         if (authority != null) {
             authority.setTracker(tracker.address());
         }
-        List<TrackerAddress> known =
-                others.isEmpty() && keys != null && authority == null ? TrackerAddress.ofKeys() : others;
+        List<TrackerAddress> known = others.isEmpty() && keys != null && authority == null
+                ? TrackerAddress.ofKeys(config.identity())
+                : others;
         tracker.introduceTo(known, config.insecureNetwork());
         if (rate > 0) {
-            CloseOnShutdown.of(Relay.start(config.host(), Relay.DEFAULT_PORT, rate));
+            CloseOnShutdown.of(Relay.start(config.host(), Relay.DEFAULT_PORT, rate, config.identity()));
         }
         return ServiceLifecycle.serve(
                 out, "tracker - jini://" + tracker.address() + " " + tracker.http(), tracker::awaitClosed);

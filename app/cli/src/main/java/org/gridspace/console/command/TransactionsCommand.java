@@ -7,7 +7,7 @@ import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
 import org.gridspace.viewer.model.SpaceEditor;
-import org.gridspace.viewer.model.SpaceView;
+import org.gridspace.viewer.model.SpacePoller;
 import org.gridspace.viewer.model.TransactionSummary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,7 +52,7 @@ public final class TransactionsCommand extends BaseCommand {
             throw UsageErrors.of("--yes requires --abort TRANSACTION");
         }
         try (GridLookup grid = network.lookup(err());
-                var sight = new SpaceView(space, grid.consoleSpaces())) {
+                var sight = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
             List<TransactionSummary> open = sight.transactions();
             if (transactionToAbort == null) {
@@ -61,7 +61,8 @@ public final class TransactionsCommand extends BaseCommand {
             }
             TransactionSummary chosen = chosen(transactionToAbort, open);
             if (!yes && !confirmAbort(chosen)) {
-                throw new CommandFailedException(ExitCode.FAILED, "nothing was aborted");
+                throw new CommandFailedException(
+                        ExitCode.FAILED, "nothing was aborted, because the abort was not confirmed");
             }
             new SpaceEditor(sight).abort(Long.parseLong(chosen.transaction()));
             printAborted(chosen);

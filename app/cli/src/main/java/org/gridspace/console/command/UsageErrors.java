@@ -5,7 +5,10 @@ import java.util.function.Supplier;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 
-/** Creates the exceptions for invalid command-line usage, which print one line and exit with code 2. */
+/**
+ * Creates the exceptions for invalid command-line usage. Such an exception makes the command print one line and exit
+ * with code 2.
+ */
 final class UsageErrors {
     private UsageErrors() {}
 

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Implements {@code gridspace verify}, which searches simulated histories for violations of the space's guarantees. */
+/**
+ * Implements {@code gridspace verify}, which simulates a space and its clients, and checks the recorded operations for
+ * violations of the space's guarantees.
+ */
 @Command(
         name = "verify",
         mixinStandardHelpOptions = true,
@@ -111,7 +114,7 @@ public final class VerifyCommand extends BaseCommand implements HelpFooterProvid
                         firstSeed(),
                         operations,
                         histories / Math.max(seconds, 1e-3),
-                        undecided == 0 ? "" : ", " + undecided + " history parts too complex to check");
+                        undecided == 0 ? "" : ", " + undecided + " groups of operations were too complex to check");
         if (last == null || last.passed()) {
             out().println("No violations found.");
             if (last != null && html != null) {

@@ -14,14 +14,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Implements {@code gridspace verify outages}, which checks that taken entries stay taken across host outages. */
+/**
+ * Implements {@code gridspace verify outages}, which checks that taken entries do not reappear after hosts are killed
+ * and restarted.
+ */
 @Command(
         name = "outages",
         mixinStandardHelpOptions = true,
         header = "Check that taken entries stay taken across host outages.",
         description = {
             "Kill the hosts of a space 0 to 20 ms after a client has taken an entry, restart them"
-                    + " after up to four session lease periods, and observe the space for two more."
+                    + " after up to four session lease periods, and observe the space for two more lease periods."
                     + " Entries that the client received must not reappear, and every other entry must be"
                     + " present exactly once. A space has one host, or three that are killed together;"
                     + " a client has one thread or twenty. Some clients are also killed before"

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Implements {@code gridspace verify processes}, which runs the history checker against real processes. */
+/**
+ * Implements {@code gridspace verify processes}, which injects faults into real processes and checks the recorded
+ * operations for violations of the space's guarantees.
+ */
 @Command(
         name = "processes",
         mixinStandardHelpOptions = true,
@@ -130,7 +133,7 @@ public final class VerifyProcessesCommand extends BaseCommand implements HelpFoo
                         report.history().operations().size(),
                         report.undecided() == 0
                                 ? ""
-                                : "; " + report.undecided() + " history parts too complex to check");
+                                : "; " + report.undecided() + " groups of operations were too complex to check");
     }
 
     private void summarize(List<RoundReport> reports) {

@@ -64,7 +64,9 @@ public final class WatchCommand extends BaseCommand {
             new LeaseRenewalManager().renewUntil(lease, Lease.FOREVER, null);
             err().println("Watching; press Ctrl-C to stop.");
             client.sessionEnd().get();
-            throw new CommandFailedException(ExitCode.UNREACHABLE, "lost the session with the space");
+            throw new CommandFailedException(
+                    ExitCode.UNREACHABLE,
+                    "lost the session with the space; run the command again to continue watching");
         }
     }
 }

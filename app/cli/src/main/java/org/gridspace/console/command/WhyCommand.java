@@ -3,7 +3,7 @@ package org.gridspace.console.command;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
@@ -11,7 +11,7 @@ import org.gridspace.viewer.diagnosis.QuantityFormat;
 import org.gridspace.viewer.diagnosis.WaitDiagnosis;
 import org.gridspace.viewer.model.BlockedRequestSummary;
 import org.gridspace.viewer.model.EntryBrowser;
-import org.gridspace.viewer.model.SpaceView;
+import org.gridspace.viewer.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,7 +64,7 @@ public final class WhyCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         try (GridLookup grid = network.lookup(err());
-                var sight = new SpaceView(space, grid.consoleSpaces())) {
+                var sight = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
             sight.space();
             sight.refresh();
@@ -79,7 +79,7 @@ public final class WhyCommand extends BaseCommand {
                 List<EntryBrowser.FieldCondition> typed =
                         fields.stream().map(WhyCommand::typed).toList();
                 printVerdict(FutureAwaiter.await(entries.filter(className, typed)
-                        .thenCompose(filter -> SpaceView.startQuery(() -> sight.diagnose(filter, !read)))));
+                        .thenCompose(filter -> SpacePoller.startQuery(() -> sight.diagnose(filter, !read)))));
             }
         }
         return ExitCode.DONE.number();
@@ -103,11 +103,12 @@ public final class WhyCommand extends BaseCommand {
      * value parses as that type.
      */
     private static boolean isTyped(String type, String value) {
-        if (ValueText.className(type).isPresent()) {
+        if (FieldValueTextConverter.className(type).isPresent()) {
             return true;
         }
         try {
-            return ValueText.resolveTypeName(type).isPresent() && ValueText.parse(type, value).length > 0;
+            return FieldValueTextConverter.resolveTypeName(type).isPresent()
+                    && FieldValueTextConverter.parse(type, value).length > 0;
         } catch (IllegalArgumentException e) {
             return false;
         }

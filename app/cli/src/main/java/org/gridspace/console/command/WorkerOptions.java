@@ -46,10 +46,11 @@ final class WorkerOptions {
                 "Sandbox level at which tasks run. Every level uses a separate process with resource"
                         + " limits. Level full adds OS isolation (bubblewrap) and a security manager, but omits the"
                         + " security manager if the policy grants the permission everythingInside, as the default"
-                        + " policy does. Level os adds only OS isolation, level jvm only a security manager, and"
-                        + " level process nothing. The value auto selects the strongest level that works on this"
-                        + " machine. Below full, the worker accepts other owners' tasks only if you"
-                        + " specify the level explicitly. Default: ${DEFAULT-VALUE}."
+                        + " policy does. Level os adds only OS isolation. Level jvm adds only a security manager."
+                        + " Level process adds neither. The value auto selects the strongest level that works on this"
+                        + " machine. At a level below full, the worker accepts other owners' tasks only if you select"
+                        + " that level explicitly. At levels jvm and process, it refuses them if the policy grants"
+                        + " everythingInside. On systems other than Linux, it always refuses them. Default: ${DEFAULT-VALUE}."
             })
     private String sandbox;
 

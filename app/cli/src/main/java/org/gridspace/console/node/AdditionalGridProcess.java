@@ -8,8 +8,10 @@ import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.keys.Sockets;
 
 /**
- * Runs the node for an additional grid in a separate process, because a process can use only one member's credentials.
- * That process exits when its standard input closes, and therefore when this process exits. Thread-safe.
+ * Runs the node for one additional grid in a separate process. Each grid needs its own log file and Gridspace
+ * directory, and a process can have only one of each.
+ *
+ * <p>The child process exits when its standard input closes, so it never outlives the parent process. Thread-safe.
  */
 final class AdditionalGridProcess implements AutoCloseable {
     private static final long EXIT_TIMEOUT_SECONDS = 4;

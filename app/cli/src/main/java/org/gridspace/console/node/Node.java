@@ -26,9 +26,9 @@ import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a machine's services running in line with its settings. Checks the settings file every second, and the
- * credentials, address and services every ten seconds. If new settings are invalid, the error is logged and the
- * previous settings stay in effect. Thread-safe.
+ * Starts, restarts and stops a machine's services so that they match the node's settings. Checks the settings file
+ * every second, and the credentials, address and services every ten seconds. If new settings are invalid, the error is
+ * logged and the previous settings stay in effect. Thread-safe.
  */
 public final class Node implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Node.class.getName());
@@ -94,7 +94,7 @@ public final class Node implements AutoCloseable {
         NodeLog.configure(files.log(), plan.logBytes());
         overrides = files.overrides();
         keysStamp = keysStamp();
-        services = new NodeServices(files.home(), plan);
+        services = new NodeServices(files.home(), plan, ProcessCredentials.forNetwork(plan.insecureNetwork()));
         services.pause(overrides.isPaused());
         control = new NodeAdminChannel(files, this::handleCommand);
     }
@@ -247,7 +247,7 @@ public final class Node implements AutoCloseable {
         services.close();
         ProcessCredentials.reset();
         try {
-            var fresh = new NodeServices(files.home(), next);
+            var fresh = new NodeServices(files.home(), next, ProcessCredentials.forNetwork(next.insecureNetwork()));
             synchronized (overridesLock) {
                 fresh.pause(overrides.isPaused());
                 services = fresh;

@@ -32,8 +32,8 @@ import org.gridspace.keys.Sockets;
 
 /**
  * Implements the server and client side of a node's admin connection. The node listens on a loopback port and writes
- * the port and a secret to a file that only its users can read. A request consists of the secret and an admin command;
- * the response is text. Thread-safe; each caller is served on its own thread.
+ * the port and a secret to a file that only the node's users can read. A request consists of the secret and an admin
+ * command; the response is text. Thread-safe; each caller is served on its own thread.
  */
 public final class NodeAdminChannel implements AutoCloseable {
 

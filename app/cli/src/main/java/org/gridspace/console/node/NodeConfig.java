@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param groups the groups to search by multicast; if empty, the public group is searched, but only if there is no
  *     tracker
  * @param peers members to contact while no tracker responds
- * @param trackerPort the port of the node's own tracker; 0 for no tracker; null to run one only if this machine has the
- *     grid's certificate authority
+ * @param trackerPort the port of the node's own tracker; 0 for no tracker; null to run a tracker only if this machine
+ *     has the grid's certificate authority
  * @param hosting the settings of the space; null for no space
  * @param worker creates the worker's configuration for a network; null for no worker
  * @param logBytes the maximum size of each log file in bytes

@@ -8,10 +8,11 @@ import java.util.stream.Stream;
 import org.gridspace.worker.WorkerConfig;
 
 /**
- * Holds the state set by {@code node pause} and {@code node limit}, which persists across restarts. Immutable.
+ * Holds the settings that {@code node pause} and {@code node limit} override. The overrides persist across restarts.
+ * Immutable.
  *
- * @param slots the maximum number of concurrent tasks; 0 to use the settings
- * @param memory the maximum memory for all tasks in bytes; 0 to use the settings
+ * @param slots the maximum number of concurrent tasks; 0 to use the node's configured value
+ * @param memory the maximum memory for all tasks in bytes; 0 to use the node's configured value
  */
 public record NodeOverrides(boolean isPaused, int slots, long memory) {
     /** The initial state: not paused and without limits. */

@@ -20,8 +20,8 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
@@ -44,6 +44,7 @@ final class NodeServices implements AutoCloseable {
     private static final long DEFAULT_RELAY_RATE = 10 << 20;
 
     private final Path home;
+    private final Identity identity;
     private final @Nullable MemberCredentials keys;
     private final @Nullable CertificateAuthority authority;
     private final GridNetwork network;
@@ -65,9 +66,10 @@ final class NodeServices implements AutoCloseable {
      *
      * @throws AddressRefused if an address in the configuration is not allowed
      */
-    NodeServices(Path home, NodeConfig plan) throws IOException {
+    NodeServices(Path home, NodeConfig plan, Identity identity) throws IOException {
         this.home = home;
-        keys = plan.insecureNetwork() ? null : ProcessCredentials.ofProcess();
+        this.identity = identity;
+        keys = identity.credentials();
         authority = keys == null ? null : CertificateAuthority.of(keys).orElse(null);
         Optional<String> address = address(plan);
         host = address.orElseGet(() -> authority == null ? LocalAddressFinder.first() : GridNetwork.LOOPBACK);
@@ -90,7 +92,7 @@ final class NodeServices implements AutoCloseable {
                     : known.filter(LocalAddressFinder::isLocalNonLoopback);
         }
         List<HostPort> others = Stream.concat(
-                        Stream.concat(TrackerAddress.ofKeys().stream(), plan.trackers().stream())
+                        Stream.concat(TrackerAddress.ofKeys(identity).stream(), plan.trackers().stream())
                                 .map(at -> new HostPort(at.host(), at.port())),
                         plan.peers().stream())
                 .toList();
@@ -104,7 +106,7 @@ final class NodeServices implements AutoCloseable {
      * not switch to another one by itself.
      */
     private Optional<String> publishedTrackerHost() throws IOException {
-        return TrackerAddress.ofKeys().stream()
+        return TrackerAddress.ofKeys(identity).stream()
                 .map(TrackerAddress::host)
                 .filter(at -> !at.equals(GridNetwork.LOOPBACK))
                 .findFirst();
@@ -130,10 +132,11 @@ final class NodeServices implements AutoCloseable {
             all.add(new TrackerAddress(GridNetwork.advertised(host), trackerPort(plan)));
         }
         if (keys != null && (authority == null || all.isEmpty())) {
-            all.addAll(TrackerAddress.ofKeys());
+            all.addAll(TrackerAddress.ofKeys(identity));
         }
         all.addAll(plan.trackers());
-        return new GridNetwork(List.copyOf(all), plan.groups(), host, plan.insecureNetwork()).withPeers(plan.peers());
+        return new GridNetwork(List.copyOf(all), plan.groups(), host, plan.insecureNetwork(), identity)
+                .withPeers(plan.peers());
     }
 
     /**
@@ -156,7 +159,7 @@ final class NodeServices implements AutoCloseable {
         reconcileRelays(plan.relaying());
         publishChanges();
         Function<GridNetwork, WorkerConfig> wanted = plan.worker();
-        WorkerConfig config = wanted == null || !hasRole(Role.WORKER) ? null : overrides.limit(wanted.apply(network));
+        WorkerConfig config = wanted == null || !mayRunTasks() ? null : overrides.limit(wanted.apply(network));
         worker.reconcile(
                 config == null ? null : List.of(config, Node.stamp(config.policy())),
                 () -> WorkerNode.start(Objects.requireNonNull(config), isPaused()));
@@ -164,6 +167,10 @@ final class NodeServices implements AutoCloseable {
             pause(isPaused);
         }
         publishChanges();
+    }
+
+    private boolean mayRunTasks() {
+        return hasRole(Role.WORKER) || hasRole(Role.LENDER);
     }
 
     private boolean hasRole(Role role) {
@@ -178,7 +185,8 @@ final class NodeServices implements AutoCloseable {
         }
         int http = port == TrackerAddress.DEFAULT_PORT ? TrackerConfig.DEFAULT_HTTP_PORT : 0;
         TrackerServer started = TrackerServer.start(
-                new TrackerConfig(network.host(), port, http, null, groups, network.insecureNetwork()), authority);
+                new TrackerConfig(network.host(), port, http, null, groups, network.insecureNetwork(), identity),
+                authority);
         if (authority != null && awaitedAddress.isEmpty()) {
             authority.setTracker(started.address());
         }
@@ -215,7 +223,11 @@ final class NodeServices implements AutoCloseable {
         relayConnection.reconcile(hosted == null || !asks ? null : List.of(hosted, String.valueOf(named)), () -> {
             SpaceHost its = Objects.requireNonNull(hosted);
             return RelayClient.open(
-                    place(its), named != null, () -> named == null ? relays() : List.of(named), its::reachedAt);
+                    identity,
+                    place(its),
+                    named != null,
+                    () -> named == null ? relays() : List.of(named),
+                    its::reachedAt);
         });
         boolean isReached =
                 tracker.running().isPresent() || hosted != null && reached().equals(Optional.of(place(hosted)));
@@ -229,9 +241,9 @@ final class NodeServices implements AutoCloseable {
      */
     private Relay startRelay(long rate) throws IOException {
         try {
-            return Relay.start(host, Relay.DEFAULT_PORT, rate);
+            return Relay.start(host, Relay.DEFAULT_PORT, rate, identity);
         } catch (BindException e) {
-            return Relay.start(host, 0, rate);
+            return Relay.start(host, 0, rate, identity);
         }
     }
 
@@ -346,8 +358,8 @@ final class NodeServices implements AutoCloseable {
                         .add("slots", its.slots())
                         .add("tasks", its.stats().inHand())
                         .add("done", its.stats().done()));
-        if (!hasRole(Role.WORKER)) {
-            status.add("worker", "none, because the credentials lack the worker role");
+        if (!mayRunTasks()) {
+            status.add("worker", "none, because the credentials lack the roles worker and lender");
         }
         network.gossip().refusal().ifPresent(why -> status.add("problems", why));
         if (!awaitedAddress.isEmpty()) {
@@ -368,7 +380,7 @@ final class NodeServices implements AutoCloseable {
         } catch (IOException e) {
             LOG.log(
                     Level.DEBUG,
-                    "Cannot remove the node's discovery file; it is ignored once the node's lock is released",
+                    "Cannot delete the file through which local programs find this node; they ignore it once the node has stopped",
                     e);
         }
         Stream.of(worker, relayConnection, space, relay, tracker).forEach(SupervisedService::close);

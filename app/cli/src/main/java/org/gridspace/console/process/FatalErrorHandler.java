@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Halts a service's process with a one-line explanation when any thread dies of an error such as
- * {@link OutOfMemoryError}, or when the process does little but collect garbage. Other members can then take over,
- * which a half-working process would prevent. The out-of-memory messages are allocated in advance. Thread-safe.
+ * {@link OutOfMemoryError}, or when the process spends nearly all its time on garbage collection. Other members of the
+ * grid can then take over the service's work; a half-working process would prevent that. The out-of-memory messages are
+ * allocated in advance. Thread-safe.
  */
 public final class FatalErrorHandler {
     private static final long MEBIBYTE = 1 << 20;

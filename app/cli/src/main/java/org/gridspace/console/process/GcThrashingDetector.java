@@ -1,9 +1,9 @@
 package org.gridspace.console.process;
 
 /**
- * Detects that a process does little but collect garbage: collections run back to back for several seconds, and each
- * leaves the heap nearly full. A single long pause, such as after the machine has slept, does not count. Confined to
- * one thread.
+ * Detects that a process spends nearly all its time on garbage collection: collections run back to back for several
+ * seconds, and each leaves the heap nearly full. A single long pause, such as after the machine has slept, does not
+ * count. Confined to one thread.
  */
 final class GcThrashingDetector {
     private static final long MIN_COLLECTING_MILLIS = 5_000;

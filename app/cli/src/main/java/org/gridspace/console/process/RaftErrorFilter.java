@@ -8,8 +8,9 @@ import org.apache.logging.log4j.core.filter.AbstractFilter;
 import org.gridspace.server.memory.FatalErrors;
 
 /**
- * Detects errors that the Raft library catches on the thread that applies the log. The library only logs them and stops
- * applying the log, so this Log4j filter is the only place where they can be seen. Thread-safe.
+ * Detects errors that the Raft library catches on the thread that applies Raft log entries. The library only reports
+ * such an error to Log4j and stops applying entries, so this Log4j filter is the only place where Gridspace can detect
+ * the error. Thread-safe.
  */
 final class RaftErrorFilter extends AbstractFilter {
     /** The logger of that thread. Gridspace's Log4j configuration enables its errors. */

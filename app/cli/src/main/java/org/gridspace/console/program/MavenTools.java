@@ -9,7 +9,10 @@ import java.util.function.Function;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 
-/** Installs and resolves Maven artifacts for commands, which do not have Maven's libraries on their class path. */
+/**
+ * Installs and resolves Maven artifacts on behalf of commands. Maven's libraries are not on the commands' class path,
+ * so this class calls them through another class loader.
+ */
 public final class MavenTools {
     private static final String PACKAGE = MavenTools.class.getPackageName() + ".maven.";
 
@@ -36,7 +39,7 @@ public final class MavenTools {
      * @throws IllegalArgumentException if a library does not exist; the message names it
      * @throws UncheckedIOException if a download fails; the message names the artifact
      */
-    static List<Path> libraries(List<String> coordinates) {
+    public static List<Path> libraries(List<String> coordinates) {
         return call("MavenLibraries", coordinates);
     }
 

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the classes of a user's program. Gridspace and Jini classes always come from this process. All other classes
- * are looked up in the program first, so that it can use its own library versions, and then on Gridspace's class path.
+ * are looked up in the program first, so that the program can use its own library versions, and then on Gridspace's
+ * class path.
  */
 final class ProgramClassLoader extends WeavingLoader {
     private static final List<String> JINI = List.of("net/jini/", "com/sun/jini/", "org/apache/river/");

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Unpacks a Spring Boot executable jar, which contains its libraries as nested jars. The program runs unpacked, as
- * Spring Boot recommends for long-lived programs, because Spring Boot's class loader would prevent its lambdas from
- * being woven.
+ * Spring Boot recommends for long-lived programs, because Spring Boot's class loader would prevent Gridspace from
+ * rewriting (weaving) the bytecode of the program's lambdas.
  */
 final class SpringBootJar {
     private final JarFile jar;
@@ -66,7 +66,8 @@ final class SpringBootJar {
     private Path unpack(JarEntry entry, Path folder, String name) throws IOException {
         Path file = folder.resolve(name).normalize();
         if (!file.startsWith(folder)) {
-            throw new IOException("an entry points outside the archive: " + entry.getName());
+            throw new IOException("cannot unpack the Spring Boot jar, because an entry points outside the archive: "
+                    + entry.getName());
         }
         makeFolder(entry.isDirectory() ? file : file.getParent());
         if (!entry.isDirectory()) {

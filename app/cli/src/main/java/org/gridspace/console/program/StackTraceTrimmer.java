@@ -7,7 +7,9 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Trims stack traces so that they end at the program's main method, as if {@code java} had called it. */
+/**
+ * Trims stack traces so that they end at the program's main method, as if {@code java} had called that method directly.
+ */
 final class StackTraceTrimmer {
     private StackTraceTrimmer() {}
 

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Loads rarely needed tools from a directory outside the class path, so that they do not slow down other commands. The
- * tools are the Eclipse compiler, and Maven's resolver together with the Gridspace package that uses it. In an
- * unpackaged build, all of them are on the class path.
+ * tools are the Eclipse compiler and Maven's resolver. The Gridspace package that uses the resolver is also loaded
+ * here. In an unpackaged build, the tools and that package are on the class path.
  */
 final class ToolClassLoader extends URLClassLoader {
     private static final String MAVEN_PACKAGE = ToolClassLoader.class.getPackageName() + ".maven.";

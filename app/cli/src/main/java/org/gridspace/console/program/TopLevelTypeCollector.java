@@ -10,7 +10,7 @@ import javax.lang.model.SourceVersion;
 import javax.lang.model.element.TypeElement;
 
 /**
- * Collects the top-level types of a source file in declaration order, as an annotation processor. Confined to one
+ * An annotation processor that collects the top-level types of a source file in declaration order. Confined to one
  * thread.
  */
 @SupportedAnnotationTypes("*")

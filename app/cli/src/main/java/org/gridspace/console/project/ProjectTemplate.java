@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * Generates the files of a new project from a template project named {@code my-program}, replacing that name with the
- * new project's names.
+ * new project's artifact, package and class names.
  */
 final class ProjectTemplate {
     private static final String VERSION = "GRIDSPACE_VERSION";

@@ -14,9 +14,12 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskResultEntry;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -43,7 +46,7 @@ class JobCancellerTest {
         space.write(JobEntry.template(JOB), HOUR);
         space.write(StatusEntry.template(JOB), HOUR);
         for (int i = 0; i < 3; i++) {
-            space.write(TaskEntry.template(JOB, i), HOUR);
+            space.write(QueuedTaskEntry.template(JOB, i), HOUR);
         }
     }
 
@@ -67,7 +70,7 @@ class JobCancellerTest {
         assertThat(ending.askMasterToCancel(Duration.ZERO)).isFalse();
         ending.cancelWithoutMaster();
         assertThat(cancelled()).containsExactly(0, 1, 2);
-        assertThat(space.read(Query.of(TaskEntry.class), Duration.ZERO)).isEmpty();
+        assertThat(space.read(Query.of(QueuedTaskEntry.class), Duration.ZERO)).isEmpty();
         assertThat(space.read(Query.of(JobEntry.class), Duration.ZERO)).isEmpty();
         assertThat(space.read(Query.of(StatusEntry.class), Duration.ZERO)).hasValueSatisfying(status -> {
             assertThat(status.over).isTrue();
@@ -76,16 +79,26 @@ class JobCancellerTest {
     }
 
     @Test
+    void end_tasksOfAMasterOfThePreviousRelease_areWithdrawnToo() throws Exception {
+        space.write(TaskEntry.template(JOB, 3), HOUR);
+        space.write(LaterTaskEntry.template(JOB, 4), HOUR);
+
+        new JobCanceller(space, JOB).cancelWithoutMaster();
+
+        assertThat(cancelled()).containsExactly(0, 1, 2, 3, 4);
+    }
+
+    @Test
     void end_taskThatRuns_isStoppedByItsWorkerBeforeTheJobGoes() throws Exception {
-        Held<TaskEntry> held = worker.takeHeld(TaskEntry.template(JOB, 0), 0, HOUR.toMillis())
+        Held<QueuedTaskEntry> held = worker.takeHeld(QueuedTaskEntry.template(JOB, 0), 0, HOUR.toMillis())
                 .future()
                 .get(30, TimeUnit.SECONDS)
                 .orElseThrow();
         space.write(TaskAttempt.template(JOB, 0), HOUR);
         CompletableFuture<Void> stopped = worker.read(ControlEntry.cancelTask(JOB, 0), HOUR.toMillis())
                 .future()
-                .thenCompose(word ->
-                        held.commit(List.of(ResultEntry.of(JOB, 0, ResultEntry.Kind.CANCELLED)), HOUR.toMillis()));
+                .thenCompose(word -> held.commit(
+                        List.of(TaskResultEntry.of(held.entry(), ResultEntry.Kind.CANCELLED)), HOUR.toMillis()));
         new JobCanceller(space, JOB).cancelWithoutMaster();
         assertThat(stopped).succeedsWithin(Duration.ofSeconds(30));
         assertThat(cancelled()).containsExactly(0, 1, 2);

@@ -13,6 +13,26 @@ import org.junit.jupiter.api.io.TempDir;
  * other test would notice that it is missing or incomplete.
  */
 class ClassArchiveIT {
+    /** The real script takes many seconds, and the other test checks its result, so this one uses a stand-in. */
+    @Test
+    void unpackedLauncher_afterAProgramHasRun_usesAnArchiveInTheCache(@TempDir Path home) throws Exception {
+        Path launcher = Unpacked.into(home).launcher();
+        Files.writeString(launcher.resolveSibling("share-classes.sh"), "echo \"$1\" >> \"$2/classes.jsa\"\n");
+        String script = """
+                export JAVA_HOME=%s XDG_CACHE_HOME=%s/cache
+                %3$s run --help > /dev/null
+                until [ -s "$XDG_CACHE_HOME"/gridspace/launcher/*/classes.jsa ]; do sleep 0.1; done
+                %3$s run --help > /dev/null
+                cat "$XDG_CACHE_HOME"/gridspace/launcher/*/classes.jsa
+                JAVA_TOOL_OPTIONS=-XX:+PrintCommandLineFlags %3$s --version
+                """.formatted(System.getProperty("java.home"), home, launcher);
+        try (Launched shell = Launched.shell(List.of(), script)) {
+            assertThat(shell.awaitExit(Launched.LONGEST)).as("%s", shell.err()).isZero();
+            assertThat(shell.out().get(0)).isEqualTo(home.toRealPath().toString());
+            assertThat(shell.out().get(1)).contains("-XX:SharedArchiveFile=" + home + "/cache/gridspace/launcher/");
+        }
+    }
+
     @Test
     void worker_started_takesItsClassesFromTheArchive(@TempDir Path folder) throws Exception {
         Path log = folder.resolve("classes.log");

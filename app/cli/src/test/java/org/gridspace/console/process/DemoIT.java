@@ -31,7 +31,7 @@ class DemoIT {
     void demo_raytracer_writesThePictureAndLeavesNothingBehind() throws Exception {
         try (Launched demo =
                 demo("raytracer", "--width", "120", "--height", "90", "--round", "0", "--out", "small.png")) {
-            demo.awaitErr("raytracer 10 %");
+            demo.awaitErr("raytracer [");
             List<ProcessHandle> workers = demo.descendants();
             assertThat(workers).hasSizeGreaterThanOrEqualTo(2);
             assertThat(demo.awaitExit(PATIENCE)).isZero();
@@ -43,8 +43,8 @@ class DemoIT {
                     .last()
                     .asString()
                     .matches("Done in [0-9.]+ s by 2 workers, sandbox level (full|os|jvm|process)\\..*");
-            assertThat(demo.err()).allMatch(line -> line.matches("raytracer \\d+ % .*"));
-            assertThat(demo.err()).last().asString().startsWith("raytracer 100 % ");
+            assertThat(demo.err()).allMatch(line -> line.matches("raytracer \\[[#.]+] \\d+ % .*"));
+            assertThat(demo.err()).last().asString().startsWith("raytracer [##########] 100 % ");
             assertGone(workers);
         }
         assertThat(list(folder)).containsExactly("small.png");
@@ -93,12 +93,16 @@ class DemoIT {
     }
 
     @Test
-    void demo_killed_leavesNoProcessAndNoFile() throws Exception {
+    void demo_killed_leavesNoProcess_andTheNextRunDeletesItsChunks() throws Exception {
         try (Launched demo = demo("primes", "--limit", "100000000000")) {
             demo.awaitDescendants(4);
             List<ProcessHandle> workers = demo.descendants();
             demo.kill();
-            assertGone(workers);
+            await().atMost(PATIENCE).until(() -> workers.stream().noneMatch(ProcessHandle::isAlive));
+        }
+        try (Launched next = demo("primes", "--limit", "1000000")) {
+            assertThat(next.awaitExit(PATIENCE)).isZero();
+            assertGone(List.of());
         }
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
+import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.disk.Os;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,11 +49,21 @@ class LauncherTest {
     }
 
     private String launch(Path onPath, Map<String, String> environment) throws IOException {
-        var builder = new ProcessBuilder(launcher.toString(), "tracker").redirectErrorStream(true);
+        return launch("tracker", onPath, environment);
+    }
+
+    private String launch(String command, Path onPath, Map<String, String> environment) throws IOException {
+        var builder = new ProcessBuilder(launcher.toString(), command).redirectErrorStream(true);
         builder.environment().remove("JAVA_HOME");
         builder.environment().merge("PATH", onPath + "/bin", (path, first) -> first + ":" + path);
         builder.environment().putAll(environment);
         return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"space", "worker"})
+    void service_hasTheCompilerOptionsThatTheBenchmarksUse(String command) throws IOException {
+        assertThat(launch(command, java(17), Map.of())).contains(JavaCommand.SERVICE_COMPILER_OPTIONS);
     }
 
     @ParameterizedTest

@@ -33,10 +33,12 @@ final class Machines implements AutoCloseable {
                         "-ec",
                         mounting + "\nip link set lo up; echo; exec cat",
                         word)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         holders.add(holder);
-        assertThat(holder.getInputStream().read()).isEqualTo('\n');
+        if (holder.getInputStream().read() != '\n') {
+            throw new IOException("The simulated machine could not be set up: "
+                    + new String(holder.getErrorStream().readAllBytes(), UTF_8));
+        }
         List<String> mounts = mounting.equals(":") ? List.of() : List.of("--mount");
         return Stream.of(List.of("nsenter", "--net"), mounts, List.of("--target", Long.toString(holder.pid())))
                 .flatMap(List::stream)

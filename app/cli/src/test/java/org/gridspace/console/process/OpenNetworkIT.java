@@ -118,6 +118,8 @@ class OpenNetworkIT {
 
         assertThat(start("admin", "console --host 10.0.0.1").awaitReady()).endsWith("https://10.0.0.1:8470");
         assertThat(run("ada", "console --link")).singleElement().asString().startsWith("https://10.0.0.1:8470/#k=");
+        assertThat(new KeyFolders(folder).authority().own().certificate().getSubjectAlternativeNames())
+                .contains(List.of(7, "10.0.0.1"));
 
         Files.writeString(
                 folder.resolve("rights"),

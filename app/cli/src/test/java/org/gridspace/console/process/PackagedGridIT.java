@@ -22,14 +22,18 @@ import org.junit.jupiter.api.io.TempDir;
 class PackagedGridIT {
     private static final String OWN_FILES = """
             mount -t tmpfs none "$0"
+            # Whiteouts hide the host's Gridspace folders. Deleting them would fail while other tests write to them.
+            for parent in var/lib var/cache; do
+              mkdir -p -m 755 "$0/var" "$0/$parent"
+              mknod "$0/$parent/gridspace" c 0 0
+            done
             for place in etc usr var; do
-              mkdir "$0/$place" "$0/$place.work"
+              mkdir -p "$0/$place" "$0/$place.work"
               mount -t overlay none -o "lowerdir=/$place,upperdir=$0/$place,workdir=$0/$place.work" "/$place"
             done
             mount -t tmpfs none /run
             mkdir -p ~root/.gridspace
             mount -t tmpfs -o mode=700 none ~root/.gridspace
-            rm -rf /var/lib/gridspace /var/cache/gridspace
             """;
 
     @TempDir

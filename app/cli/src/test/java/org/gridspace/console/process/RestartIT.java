@@ -95,7 +95,7 @@ class RestartIT {
                 .startsWith("gridspace space: entr")
                 .contains(log + " at offset ")
                 .contains("Restore the directory from a copy,"
-                        + " or start with --accept-loss to discard all changes after entry");
+                        + " or start with --accept-loss to discard all changes after log entry");
         assertThat(log).hasBinaryContent(before);
 
         grid.host("kept", "--accept-loss").awaitReady();

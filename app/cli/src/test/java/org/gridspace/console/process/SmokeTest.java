@@ -39,7 +39,7 @@ class SmokeTest {
                     .isEqualTo(120);
             assertThat(demo.err())
                     .filteredOn(line -> !line.contains("Picked up ")) // caused by the user's JAVA_TOOL_OPTIONS
-                    .allMatch(line -> line.matches("raytracer \\d+ % .*"));
+                    .allMatch(line -> line.matches("raytracer \\[[#.]+] \\d+ % .*"));
             assertThat(demo.out()).noneMatch(line -> line.matches(JVM_WARNING));
             if (Files.isExecutable(Path.of("/usr/bin/bwrap"))) {
                 assertThat(demo.out()).last().asString().contains("sandbox level full");

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * but an in-process grid runs several at once.
  *
  * <p>A thread belongs to the task that it runs, or else to the task of the thread that created it. Any other thread,
- * such as one of the common pool, belongs to the running task if there is exactly one. The state is process-wide
- * because {@code JobSpace.current} is static. Thread-safe.
+ * such as a thread of the common fork-join pool, belongs to the running task if exactly one task is running. The state
+ * is process-wide because {@code JobSpace.current} is static. Thread-safe.
  */
 final class CurrentTaskRegistry {
     private static final InheritableThreadLocal<@Nullable JobSpace> CURRENT = new InheritableThreadLocal<>();

@@ -26,7 +26,7 @@ public final class InProcessGrid extends ForwardingGrid {
         this.grid = grid;
         this.threads = threads;
         int slots = Math.max(MIN_SLOTS, Runtime.getRuntime().availableProcessors());
-        this.worker = InProcessWorker.start(NAME, space.address(), slots, threads::runnerFor);
+        this.worker = InProcessWorker.start(NAME, space.space(), slots, threads::runnerFor);
     }
 
     /** Starts an in-process grid. */

@@ -9,19 +9,22 @@ import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.PendingTaskRequests;
 import org.gridspace.child.protocol.RequestCategory;
 import org.gridspace.child.protocol.TaskRequestChannel;
-import org.gridspace.local.inprocess.reading.LambdaFactory;
-import org.gridspace.local.inprocess.reading.TaskReader;
+import org.gridspace.code.stored.SharedValueFormat;
 import org.gridspace.task.heap.EmptyObjectFactory;
 import org.gridspace.task.heap.HeapObject;
+import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
 import org.jspecify.annotations.Nullable;
 
-/** Connects one in-process task to its worker. It uses a queue where a sandbox process uses a pipe. Thread-safe. */
+/**
+ * Connects one in-process task to its worker. Messages pass through a queue, instead of the pipe that a sandbox process
+ * uses. Thread-safe.
+ */
 final class InProcessTaskChannel implements TaskRequestChannel {
     private final TaskRequestHandler worker;
     private final Consumer<Message> queue;
     private final ClassLoader program;
-    private final LambdaFactory lambdas;
+    private final PerProcessValueCache processValues;
     private final AtomicLong numbers = new AtomicLong();
     private final PendingTaskRequests open = new PendingTaskRequests();
 
@@ -37,11 +40,14 @@ final class InProcessTaskChannel implements TaskRequestChannel {
      * @param program the class loader for the job's classes
      */
     InProcessTaskChannel(
-            TaskRequestHandler worker, Consumer<Message> queue, ClassLoader program, LambdaFactory lambdas) {
+            TaskRequestHandler worker,
+            Consumer<Message> queue,
+            ClassLoader program,
+            PerProcessValueCache processValues) {
+        this.processValues = processValues;
         this.worker = worker;
         this.queue = queue;
         this.program = program;
-        this.lambdas = lambdas;
     }
 
     @Override
@@ -113,12 +119,12 @@ final class InProcessTaskChannel implements TaskRequestChannel {
 
     @Override
     public byte[] write(Object object) throws IOException {
-        return ResultWriter.bytes(object);
+        return SharedValueFormat.write(object);
     }
 
     @Override
     public @Nullable Object read(byte[] bytes) throws IOException, ClassNotFoundException {
-        return TaskReader.read(bytes, program, lambdas);
+        return TaskObjectCodec.readValue(bytes, program, processValues);
     }
 
     @Override
@@ -142,5 +148,10 @@ final class InProcessTaskChannel implements TaskRequestChannel {
     /** Marks the task as finished. No more of its requests reach the space, even from threads that it left running. */
     void end() {
         open.end();
+    }
+
+    @Override
+    public PerProcessValueCache processValues() {
+        return processValues;
     }
 }

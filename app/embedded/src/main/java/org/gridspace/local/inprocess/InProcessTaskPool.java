@@ -1,6 +1,8 @@
 package org.gridspace.local.inprocess;
 
+import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -9,15 +11,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.child.grid.PipeSpaceFactory;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.job.TaskEntry;
-import org.gridspace.local.inprocess.reading.LambdaFactory;
+import org.gridspace.graph.GraphSnapshot;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.travel.value.LargeValueCopyCache;
+import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.worker.sandbox.TaskRunner;
 
 /** Provides the threads that run the tasks of an in-process grid, and the state that these tasks share. Thread-safe. */
 final class InProcessTaskPool implements Executor, AutoCloseable {
     private final Map<String, ClassLoader> programs = new ConcurrentHashMap<>();
+    private final Map<ClassLoader, PerProcessValueCache> processValues = new ConcurrentHashMap<>();
+    private final ThreadLocal<Map<ClassLoader, LargeValueCopyCache>> storedCopies =
+            ThreadLocal.withInitial(HashMap::new);
     private final PipeSpaceFactory spaces = new PipeSpaceFactory();
-    private final LambdaFactory lambdas = new LambdaFactory();
     private final AtomicInteger number = new AtomicInteger();
     private final ExecutorService threads = Executors.newCachedThreadPool(
             task -> DaemonThreads.create("gridspace-task-" + number.getAndIncrement(), task));
@@ -27,17 +33,36 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
         programs.put(code, program);
     }
 
-    TaskRunner runnerFor(TaskEntry task) {
+    TaskRunner runnerFor(QueuedTaskEntry task) {
         ClassLoader program = programs.getOrDefault(String.valueOf(task.code), ClassLoader.getSystemClassLoader());
         return new ThreadTaskRunner(this, task, program);
     }
 
-    PipeSpaceFactory spaces() {
-        return spaces;
+    /** Returns the broadcast and per-process values of a program, without those of jobs that have ended. */
+    PerProcessValueCache processValues(ClassLoader program) {
+        PerProcessValueCache values = processValues.computeIfAbsent(
+                program,
+                loader -> new PerProcessValueCache(
+                        file -> TaskObjectCodec.readFile(file, loader, processValues(loader))));
+        values.removeIf(file -> !new File(file).exists()); // a job deletes its temporary files when it ends
+        return values;
     }
 
-    LambdaFactory lambdas() {
-        return lambdas;
+    /** Returns the calling thread's copies of a program's large values. Tasks that run at the same time share none. */
+    LargeValueCopyCache storedCopies(ClassLoader program) {
+        return storedCopies
+                .get()
+                .computeIfAbsent(
+                        program,
+                        loader -> new LargeValueCopyCache(
+                                loader,
+                                GraphSnapshot.Scope.ALL,
+                                LargeValueCopyCache.Inputs.OF_RUNNING_TASK,
+                                processValues(loader)));
+    }
+
+    PipeSpaceFactory spaces() {
+        return spaces;
     }
 
     /** Returns the thread's CPU time in nanoseconds, or a negative value if the JVM does not measure it. */
@@ -54,6 +79,7 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
     @Override
     public void close() {
         threads.shutdown();
+        processValues.clear();
         LargeResult.discardAll(this);
     }
 }

@@ -14,9 +14,9 @@ import org.gridspace.travel.ResultHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A placeholder for a task result that is too large for an entry. When the master deserializes the placeholder, it
- * resolves to the real result. Until then, or until the grid is closed, the serialized result is kept in this process.
- * Immutable.
+ * A placeholder for a task result that is too large for an entry. When the program that submitted the task deserializes
+ * the placeholder, the real result replaces it. Until then, or until the grid is closed, the serialized result is kept
+ * in this process. Immutable.
  */
 final class LargeResult implements Serializable {
     private static final long serialVersionUID = 1L;
@@ -33,7 +33,7 @@ final class LargeResult implements Serializable {
         this.number = number;
     }
 
-    /** Stores a result that {@link TaskObjectCodec#write} has serialized and returns its placeholder. */
+    /** Stores a result that {@link org.gridspace.code.TaskOutcomeSerializer#of} has serialized and returns its placeholder. */
     static LargeResult of(byte[] result, ClassLoader program, InProcessTaskPool grid) {
         long number = NUMBERS.incrementAndGet();
         var graph = new ByteArrayInputStream(result, ResultHeader.BYTES, result.length - ResultHeader.BYTES);

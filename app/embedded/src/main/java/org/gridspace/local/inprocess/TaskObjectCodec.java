@@ -1,23 +1,29 @@
 package org.gridspace.local.inprocess;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.gridspace.code.stored.SharedValueFormat;
+import org.gridspace.graph.FlatObjectSerializer;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.TaskRandomSeeder;
-import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.JobSpace;
 import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.value.LargeValueCopyCache;
+import org.gridspace.travel.value.PerProcessValueCache;
+import org.gridspace.travel.value.ProcessValue;
+import org.gridspace.travel.value.StoredPart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deserializes a task's object graph and serializes its result, as a sandbox process does. Static fields are not
- * restored, because the task uses the program's own. Stateless.
+ * Deserializes an in-process task and the values that the task receives, in the same way as a sandbox process. Static
+ * fields are not restored, because the task uses the program's static fields directly. Stateless.
  */
 final class TaskObjectCodec {
     private TaskObjectCodec() {}
@@ -26,13 +32,26 @@ final class TaskObjectCodec {
      * Deserializes a task.
      *
      * @param number the task's number within its job
+     * @param stored the calling thread's copies of large values
+     * @param values the program's broadcast and per-process values
      */
-    static @Nullable Object read(byte[] task, ClassLoader program, int number)
+    static @Nullable Object read(
+            byte[] task, ClassLoader program, int number, LargeValueCopyCache stored, PerProcessValueCache values)
             throws IOException, ClassNotFoundException {
         TaskEnvelope parts = TaskEnvelope.of(task);
+        if (!parts.isBodyInBlob() && FlatObjectSerializer.isFormatOf(parts.body())) {
+            return new FlatObjectSerializer.Reader(program).read(parts.body());
+        }
+        stored.beginTask();
         var copies = new ReadHooks() {
             @Override
-            public @Nullable Object resolve(@Nullable Object read) {
+            public @Nullable Object resolve(@Nullable Object read) throws IOException {
+                if (read instanceof StoredPart part) {
+                    return stored.resolve(part, number);
+                }
+                if (read instanceof ProcessValue handle) {
+                    return values.resolve(handle);
+                }
                 return number == 0 ? read : TaskRandomSeeder.forTask(read, number);
             }
         };
@@ -43,11 +62,19 @@ final class TaskObjectCodec {
         }
     }
 
-    /** Serializes the value that a task returned or the exception that it threw. */
-    static byte[] write(@Nullable Object value) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        bytes.writeBytes(ResultHeader.blank());
-        ObjectGraph.write(value, bytes, WriteHooks.PLAIN);
-        return bytes.toByteArray();
+    /** Deserializes a broadcast value or a factory from the file in which its job has stored it. Works on any thread. */
+    static @Nullable Object readFile(String file, ClassLoader program, PerProcessValueCache values)
+            throws IOException, ClassNotFoundException {
+        try (InputStream in = Files.newInputStream(Path.of(file))) {
+            return ObjectGraph.read(in, program, values);
+        }
+    }
+
+    /** Deserializes a shared value, a subtask or the result of a subtask. */
+    static @Nullable Object readValue(byte[] bytes, ClassLoader program, PerProcessValueCache values)
+            throws IOException, ClassNotFoundException {
+        byte[] value =
+                ResultHeader.isPresentIn(bytes) ? Arrays.copyOfRange(bytes, ResultHeader.BYTES, bytes.length) : bytes;
+        return SharedValueFormat.read(value, program, values);
     }
 }

@@ -7,7 +7,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.gridspace.child.protocol.BadFrameException;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.code.TaskOutcomeSerializer;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.travel.TaskEnvelope;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ThreadTaskRunner implements TaskRunner {
     private final InProcessTaskPool threads;
-    private final TaskEntry entry;
+    private final QueuedTaskEntry entry;
     private final ClassLoader program;
     private final BlockingQueue<InProcessTaskChannel.Message> messages = new LinkedBlockingQueue<>();
     private @Nullable Thread thread; // this field and the next are guarded by this
@@ -39,7 +40,7 @@ final class ThreadTaskRunner implements TaskRunner {
      *
      * @param program the loader of the program's own classes, the same classes that its debugger and tests see
      */
-    ThreadTaskRunner(InProcessTaskPool threads, TaskEntry entry, ClassLoader program) {
+    ThreadTaskRunner(InProcessTaskPool threads, QueuedTaskEntry entry, ClassLoader program) {
         this.threads = threads;
         this.entry = entry;
         this.program = program;
@@ -47,7 +48,7 @@ final class ThreadTaskRunner implements TaskRunner {
 
     @Override
     public TaskReply run(byte[] task, TaskRequestHandler worker) throws InterruptedException {
-        var port = new InProcessTaskChannel(worker, messages::add, program, threads.lambdas());
+        var port = new InProcessTaskChannel(worker, messages::add, program, threads.processValues(program));
         worker.begin(answers(port));
         try {
             threads.execute(() -> runHere(task, port));
@@ -125,11 +126,15 @@ final class ThreadTaskRunner implements TaskRunner {
 
     @SuppressWarnings("checkstyle:IllegalCatch") // anything that a task throws is reported as its result
     private TaskReply executeTask(byte[] task, InProcessTaskChannel port) {
-        boolean isGraph = TaskEnvelope.isEnvelope(task);
         Object body;
         try {
-            body = isGraph
-                    ? TaskObjectCodec.read(task, program, entry.number == null ? 0 : entry.number)
+            body = TaskEnvelope.isEnvelope(task)
+                    ? TaskObjectCodec.read(
+                            task,
+                            program,
+                            entry.number == null ? 0 : entry.number,
+                            threads.storedCopies(program),
+                            port.processValues())
                     : port.read(task);
         } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
             return new TaskReply.NotLoadable(String.valueOf(e.getMessage()), e.toString());
@@ -141,21 +146,20 @@ final class ThreadTaskRunner implements TaskRunner {
             } else if (body instanceof Runnable runnable) {
                 runnable.run();
             }
-            return new TaskReply.Returned(bytes(value, isGraph));
+            return new TaskReply.Returned(bytes(value));
         } catch (Throwable thrown) {
             try {
-                return failureReply(thrown, bytes(thrown, isGraph));
+                return failureReply(thrown, bytes(thrown));
             } catch (IOException e) {
                 return failureReply(thrown, null); // not serializable: report only its description
             }
         }
     }
 
-    private byte[] bytes(@Nullable Object value, boolean asGraph) throws IOException {
-        byte[] bytes = ReferencedSharedObjects.inResult(
-                () -> asGraph ? TaskObjectCodec.write(value) : ResultWriter.bytes(value));
-        return bytes.length > TaskEntry.MAX_BYTES && asGraph && entry.subtask == null
-                ? TaskObjectCodec.write(LargeResult.of(bytes, program, threads))
+    private byte[] bytes(@Nullable Object value) throws IOException {
+        byte[] bytes = ReferencedSharedObjects.inResult(() -> TaskOutcomeSerializer.of(value));
+        return bytes.length > QueuedTaskEntry.MAX_BYTES && entry.subtask == null
+                ? TaskOutcomeSerializer.ofPlaceholder(LargeResult.of(bytes, program, threads), bytes.length)
                 : bytes;
     }
 

@@ -2,6 +2,7 @@ package org.gridspace.client.piece;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -59,21 +60,40 @@ public final class BlobInputStream extends InputStream {
         if (count == 0) {
             return 0;
         }
-        if (at == chunk.length) {
-            if (unread == 0) {
-                return -1;
-            }
-            try {
-                next();
-            } catch (IOException e) {
-                problem = e;
-                throw e;
-            }
+        if (!fill()) {
+            return -1;
         }
         int some = Math.min(count, chunk.length - at);
         System.arraycopy(chunk, at, into, offset, some);
         at += some;
         return some;
+    }
+
+    /** Writes whole chunks, instead of copying them through a small buffer. */
+    @Override
+    public long transferTo(OutputStream out) throws IOException {
+        long before = unread + chunk.length - at;
+        while (fill()) {
+            out.write(chunk, at, chunk.length - at);
+            at = chunk.length;
+        }
+        return before;
+    }
+
+    /** Makes sure that the current chunk has unread bytes. Returns false at the end of the blob. */
+    private boolean fill() throws IOException {
+        if (at < chunk.length) {
+            return true;
+        } else if (unread == 0) {
+            return false;
+        }
+        try {
+            next();
+        } catch (IOException e) {
+            problem = e;
+            throw e;
+        }
+        return true;
     }
 
     private void next() throws IOException {

@@ -72,7 +72,9 @@ public final class BlobOutputStream extends OutputStream {
 
     private void ensureCapacity(int more) {
         if (chunk.length - filled < more) {
-            int wanted = Math.max(filled + more, Math.max(8192, 2 * chunk.length));
+            int wanted = first != null // a long blob
+                    ? BlobReference.CHUNK_BYTES
+                    : Math.max(filled + more, Math.max(8192, 2 * chunk.length));
             chunk = Arrays.copyOf(chunk, Math.min(BlobReference.CHUNK_BYTES, wanted));
         }
     }
@@ -114,13 +116,14 @@ public final class BlobOutputStream extends OutputStream {
             Reply found =
                     now.ask(number -> new PieceRequest.Find(number, names)).answer();
             if (!(found instanceof Reply.PiecesMissing missing)) {
-                throw new IOException("the host sent an unexpected reply to a chunk lookup");
+                throw new IOException(
+                        "cannot upload the data: the host sent an unexpected reply when asked which chunks it lacks");
             }
             List<ChunkConnection.PendingReply> uploads = new ArrayList<>();
             for (ChunkHash name : missing.names()) {
                 byte[] bytes = ready.get(name);
                 if (bytes == null) {
-                    throw new IOException("the host reported a missing chunk that was not part of the request");
+                    throw new IOException("cannot upload the data: the host asks for a chunk that is not part of it");
                 }
                 uploads.add(now.ask(number -> new PieceRequest.Put(number, name, bytes)));
             }

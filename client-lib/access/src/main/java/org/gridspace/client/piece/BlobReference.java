@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * stored once and have equal references.
  *
  * @param length the length of the blob in bytes
- * @param root the name of the blob's only chunk or, for a longer blob, the root of the list of its chunk names, which
- *     is stored as a blob itself
+ * @param root the hash of the blob's only chunk. A longer blob has a list of chunk hashes that is itself stored as a
+ *     blob; this is then the root of that list
  */
 public record BlobReference(long length, ChunkHash root) {
     static final int CHUNK_BYTES = WireLimits.CHUNK_BYTES;

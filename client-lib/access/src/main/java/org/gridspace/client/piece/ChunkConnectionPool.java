@@ -31,7 +31,7 @@ final class ChunkConnectionPool {
         long now = time.nanoTime();
         synchronized (this) {
             if (closed) {
-                throw new IOException("the client is closed");
+                throw new IOException("cannot transfer data to or from the space, because the client is closed");
             }
             for (IdleConnection last = idle.pollLast(); last != null; last = idle.pollLast()) {
                 if (now - last.sinceNanos < MAX_IDLE_NANOS) {

@@ -34,6 +34,17 @@ public final class FolderArchiver {
 
     private FolderArchiver() {}
 
+    /** Limits the files and folders that an extraction creates. */
+    @FunctionalInterface
+    public interface FileQuota {
+        /**
+         * Called before each file or folder is created.
+         *
+         * @throws IOException to stop the extraction
+         */
+        void reserveFile() throws IOException;
+    }
+
     /**
      * Writes all files and subfolders of a folder to the stream.
      *
@@ -112,8 +123,22 @@ public final class FolderArchiver {
         read(from, folder, maxBytes, MAX_FILES);
     }
 
+    /** Like {@link #read(InputStream, Path, long)}, but also asks a quota before each file or folder is created. */
+    public static void read(InputStream from, Path folder, long maxBytes, FileQuota quota) throws IOException {
+        extract(from, Files.createDirectory(folder), maxBytes, MAX_FILES, quota);
+    }
+
+    /** Like {@link #read(InputStream, Path, long, FileQuota)}, but adds the files to an existing folder. Replaces none. */
+    public static void add(InputStream from, Path folder, long maxBytes, FileQuota quota) throws IOException {
+        extract(from, folder, maxBytes, MAX_FILES, quota);
+    }
+
     static void read(InputStream from, Path folder, long maxBytes, int maxFiles) throws IOException {
-        Files.createDirectory(folder);
+        extract(from, Files.createDirectory(folder), maxBytes, maxFiles, () -> {});
+    }
+
+    private static void extract(InputStream from, Path folder, long maxBytes, int maxFiles, FileQuota quota)
+            throws IOException {
         ZipInputStream zip = new ZipInputStream(new BufferedInputStream(from, BUFFER));
         byte[] buffer = new byte[BUFFER];
         long left = maxBytes;
@@ -121,16 +146,22 @@ public final class FolderArchiver {
         for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
             Path file = resolveInside(folder, entry.getName());
             int depth = file.getNameCount() - folder.getNameCount();
-            made += makeFolders(folder, file, entry.isDirectory() ? depth : depth - 1, maxFiles - made);
+            made += makeFolders(folder, file, entry.isDirectory() ? depth : depth - 1, maxFiles - made, quota);
             if (entry.isDirectory()) {
+                if (zip.read() >= 0) { // skipping it would inflate it, whatever its size
+                    throw new IOException(
+                            "the archive is malformed: an entry that is marked as a folder has file content");
+                }
                 continue;
             }
             checkFileCount(++made, maxFiles);
+            quota.reserveFile();
             try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
                 for (int read = zip.read(buffer); read >= 0; read = zip.read(buffer)) {
                     left -= read;
                     if (left < 0) {
-                        throw new IOException("the contents of the folder are larger than its declared size");
+                        throw new IOException(
+                                "cannot unpack the folder: the contents of the folder are larger than its declared size");
                     }
                     out.write(buffer, 0, read);
                 }
@@ -142,12 +173,13 @@ public final class FolderArchiver {
      * Creates the first {@code count} folders on the path to a file and returns how many were new. A single archive
      * entry can imply many folders.
      */
-    private static int makeFolders(Path folder, Path file, int count, int max) throws IOException {
+    private static int makeFolders(Path folder, Path file, int count, int max, FileQuota quota) throws IOException {
         int made = 0;
         for (int i = 1; i <= count; i++) {
             Path each = folder.resolve(folder.relativize(file).subpath(0, i));
             if (!Files.isDirectory(each)) {
                 checkFileCount(++made, max);
+                quota.reserveFile();
                 Files.createDirectory(each);
             }
         }

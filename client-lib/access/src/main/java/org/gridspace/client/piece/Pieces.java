@@ -108,7 +108,7 @@ public final class Pieces implements AutoCloseable {
             } catch (IOException e) {
                 LOG.log(
                         System.Logger.Level.DEBUG,
-                        "cannot drop the extra references to renewed chunks; the"
+                        "cannot release uploaded data chunks after renewing them; the"
                                 + " chunks will stay until they expire in an hour",
                         e);
             }

@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Identity;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.PieceRequest;
@@ -49,13 +50,14 @@ public final class ChunkConnection implements AutoCloseable {
      * Opens a connection from one host to another host of the same space. The receiving host does not forward these
      * requests to further hosts.
      */
-    public static ChunkConnection openBetweenHosts(Endpoint place) throws IOException {
-        return open(ClientEnvironment.REAL, place, true);
+    public static ChunkConnection openBetweenHosts(Endpoint place, Identity identity) throws IOException {
+        return open(ClientEnvironment.REAL, identity, place, true);
     }
 
-    static ChunkConnection open(ClientEnvironment environment, Endpoint place, boolean ofHost) throws IOException {
+    static ChunkConnection open(ClientEnvironment environment, Identity identity, Endpoint place, boolean ofHost)
+            throws IOException {
         Connection connection =
-                SocketConnection.open(environment, place, CONNECT_MILLIS, ClientPreface.forChunks(ofHost));
+                SocketConnection.open(environment, identity, place, CONNECT_MILLIS, ClientPreface.forChunks(ofHost));
         return new ChunkConnection(environment, place, connection, ofHost);
     }
 

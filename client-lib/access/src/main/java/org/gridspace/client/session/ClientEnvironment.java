@@ -9,14 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.DualClockTime;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Provides a client with clocks, random numbers, threads and network access. This class is the real implementation and
- * the only one that programs use; {@code gridspace verify} overrides it with simulated environments. Thread-safe.
+ * Provides a client with clocks, random numbers, threads and network access. Programs always use this class itself;
+ * {@code gridspace verify} uses subclasses that simulate the environment. Thread-safe.
  */
 public class ClientEnvironment {
     /** The real environment of this process. */
@@ -101,11 +98,6 @@ public class ClientEnvironment {
     /** Opens an unconnected socket channel. */
     public SocketChannel channel() throws IOException {
         return SelectorProvider.provider().openSocketChannel();
-    }
-
-    /** Returns the credentials with which the client authenticates to a space, or null if it has none. */
-    public @Nullable MemberCredentials credentials() {
-        return isReal() ? ProcessCredentials.ofProcess() : null;
     }
 
     /** Opens a selector for the channels of this environment. */

@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Receives the events of one session and routes them to their subscriptions. Duplicate events are ignored. When
  * {@link #arrived} returns, an event is either in its subscription's queue or was dropped because the queue is full;
- * only then is it acknowledged.
+ * only then is the event acknowledged.
  *
- * <p>When the session ends, its registrations may continue in the next session. Late registrations are then passed on
- * to that session, and no further event counts as received. No method blocks. Thread-safe.
+ * <p>When the session ends, its event registrations may continue in the next session. A registration that completes
+ * after the session has ended is also passed on to the next session. From the end of the session on, this inbox counts
+ * no event as received. No method blocks. Thread-safe.
  */
 public final class EventInbox {
     /** Maximum number of events that are buffered until the reply to their registration request arrives. */

@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renews the lease of an idle session and detects a space that has stopped responding. If a reply is overdue, a
- * heartbeat is sent; if that is not answered either, the connection is given up. For a space with several addresses,
- * each of the two timeouts is {@value #SILENCE_MILLIS} ms, which is about as long as the replicas take to replace an
- * unresponsive leader. Confined to the session's background thread, except for {@link #pending}.
+ * heartbeat is sent; if the heartbeat is not answered either, the connection is abandoned. For a space with several
+ * addresses, the timeouts for the reply and for the heartbeat are each {@value #SILENCE_MILLIS} ms, which is about as
+ * long as the replicas take to replace an unresponsive leader. Confined to the session's background thread, except for
+ * {@link #pending}.
  */
 final class Heartbeat {
     /** Reply timeout for a space that has more than one known address. */

@@ -87,7 +87,7 @@ final class InProcessConnection implements Connection {
     @Override
     public synchronized void receive() throws EOFException {
         if (closed) {
-            throw new EOFException("the connection was closed");
+            throw new EOFException("the connection to the in-process space was closed");
         }
     }
 

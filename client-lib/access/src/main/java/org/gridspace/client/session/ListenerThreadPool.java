@@ -10,8 +10,8 @@ import org.gridspace.common.DaemonThreads;
 /**
  * Runs event listeners in a thread pool that the whole process shares, so that one limit applies regardless of the
  * number of spaces. A thread is started when there is work and no thread is idle, and exits after 10 idle seconds. A
- * listener that hangs occupies one of {@value #MAX_THREADS} threads, so other listeners are delayed only when that
- * many hang. Thread-safe.
+ * listener that hangs occupies one of {@value #MAX_THREADS} threads, so other listeners are delayed only when all of
+ * these threads hang. Thread-safe.
  */
 final class ListenerThreadPool {
     /** Maximum number of listeners that run concurrently. */

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hands event registrations over from a client's ended sessions to its next session. The space identifies registrations
- * by the name of the session that owned them. Until the space has answered for an ended session, every later session
- * repeats the request for it, oldest first, so that a long-delayed request cannot cause registrations to be missed.
- * Thread-safe.
+ * by the name of the session that owned them. Every later session repeats the handover request for each ended session,
+ * oldest first, until the space has answered that request. A long-delayed request therefore cannot cause registrations
+ * to be missed. Thread-safe.
  */
 final class RegistrationHandover {
     private static final System.Logger LOG = System.getLogger(RegistrationHandover.class.getName());
@@ -106,7 +106,7 @@ final class RegistrationHandover {
             } catch (InterruptedException e) {
                 LOG.log(
                         System.Logger.Level.DEBUG,
-                        "interrupted while pausing; reconnecting to {0} immediately",
+                        "interrupted while waiting between connection attempts; reconnecting to {0} immediately",
                         session.space());
             }
         }

@@ -4,7 +4,10 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
-/** Pairs a reply with its request while the reply is being passed to the request's sink. Confined to one thread. */
+/**
+ * Pairs a reply with its request while the reply is being passed to the request's callback ({@link ReplySink}).
+ * Confined to one thread.
+ */
 final class ReplyDelivery {
     final PendingRequest request;
     final Reply reply;

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Dispatches a session's replies to the callers that sent the requests. Each outcome is claimed exactly once under the
- * session's lock and passed to its sink outside the lock. Only then does the request count as finished. Thread-safe.
+ * session's lock and passed to the request's callback ({@link ReplySink}) outside the lock. Only then does the request
+ * count as finished. Thread-safe.
  */
 final class ReplyDispatcher {
     private final Session session;

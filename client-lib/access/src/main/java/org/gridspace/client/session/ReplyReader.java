@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The session's background thread takes the turn while there are requests for which no caller is waiting, and after
  * a period without calls. At other times the turn may be vacant. A <em>long-polling</em> caller, whose reply may take a
- * long time, takes the turn only after it has been unused for a millisecond; otherwise that caller would read the
+ * long time, takes the turn only after the turn has been vacant for a millisecond; otherwise that caller would read the
  * replies of all other threads.
  *
  * <p>Thread-safe. {@link #holder} and {@link #connection} change only under the monitor, in which nothing blocks and
@@ -82,8 +82,8 @@ final class ReplyReader {
     void await(ReplyFuture<?> answer, boolean interruptibly, long nanos) throws InterruptedException {
         Thread me = Thread.currentThread();
         if (isReader()) {
-            throw new IllegalStateException(
-                    "cannot wait for a reply from the space inside a callback" + " (dependent stage) of another reply");
+            throw new IllegalStateException("cannot wait for a reply from the space inside a callback"
+                    + " (dependent stage) of another reply; use an async stage such as thenApplyAsync");
         }
         boolean interrupted = false;
         long start = environment.nanoTime();
@@ -124,8 +124,8 @@ final class ReplyReader {
     void awaitLongPoll(ReplyFuture<?> answer) throws InterruptedException {
         Thread me = Thread.currentThread();
         if (isReader()) {
-            throw new IllegalStateException(
-                    "cannot wait for a reply from the space inside a callback" + " (dependent stage) of another reply");
+            throw new IllegalStateException("cannot wait for a reply from the space inside a callback"
+                    + " (dependent stage) of another reply; use an async stage such as thenApplyAsync");
         }
         answer.awaitedBy(me);
         try {
@@ -269,7 +269,7 @@ final class ReplyReader {
         if (found instanceof IOException broken) {
             throw broken;
         } else if (found != null) {
-            throw new IllegalStateException("failed to dispatch a reply", found);
+            throw new IllegalStateException("cannot pass a reply from the space to its caller", found);
         }
     }
 
@@ -367,7 +367,10 @@ final class ReplyReader {
             if (!usable) {
                 failed(
                         from,
-                        why == null ? new IllegalStateException("an error occurred while dispatching a reply") : why);
+                        why == null
+                                ? new IllegalStateException(
+                                        "an error occurred while passing a reply from the space to its caller")
+                                : why);
             }
         }
     }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Manages a client's session with a space, which outlives individual connections. {@link OutstandingRequests} resends
  * unanswered requests under the same sequence number after a reconnect, so that each takes effect once, and
- * {@link ReplyDispatcher} passes replies to their sinks. A request is <em>finished</em>, and then acknowledged, only after
- * its sink has received the outcome.
+ * {@link ReplyDispatcher} passes each reply to the request's callback, called its sink. A request is <em>finished</em>,
+ * and then acknowledged, only after its sink has received the outcome.
  *
  * <p>Thread-safe: mutable state is guarded by {@link #lock}, and sinks are called outside the lock.
  */
@@ -54,7 +54,7 @@ public final class Session {
     private final Condition changed = lock.newCondition();
     private final OutstandingRequests requests;
     private final ReplyDispatcher dispatcher;
-    private final UnreconciledSessionState unsettled;
+    private final EndedSessionReporter unsettled;
     private final EventInbox events;
     private @Nullable Connection connection;
     /** Written under the lock. */
@@ -98,7 +98,7 @@ public final class Session {
         this.events = new EventInbox(environment);
         this.requests = new OutstandingRequests(environment, access.config().acknowledgeMillis());
         this.dispatcher = new ReplyDispatcher(this, lock, requests);
-        this.unsettled = new UnreconciledSessionState(this, lock, requests);
+        this.unsettled = new EndedSessionReporter(this, lock, requests);
         this.typeIds = new TypeLookupCache<>(
                 this,
                 Request.DefineType::new,
@@ -199,7 +199,7 @@ public final class Session {
             throw new ProtocolException("the space " + space
                     + " accepts large inputs, captured objects and results only after all its hosts are upgraded");
         }
-        return ChunkConnection.open(environment, addresses.current(), false);
+        return ChunkConnection.open(environment, access.identity(), addresses.current(), false);
     }
 
     /** Returns the inbox that receives this session's events. */
@@ -218,7 +218,7 @@ public final class Session {
     }
 
     /** Returns what must still be reported to the space after the session has ended locally. */
-    UnreconciledSessionState unsettled() {
+    EndedSessionReporter unsettled() {
         return unsettled;
     }
 

@@ -63,11 +63,13 @@ final class SessionLoop implements Runnable {
 
     @Override
     public void run() {
-        Exception reason = new SessionEndedException("the session thread failed", true);
+        Exception reason =
+                new SessionEndedException("the client thread that keeps the session with the space alive failed", true);
         try {
             reason = runSession();
         } catch (InterruptedException e) {
-            reason = new SessionEndedException("the session thread was interrupted", true);
+            reason = new SessionEndedException(
+                    "the client thread that keeps the session with the space alive was interrupted", true);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "the session thread for " + session.space + " failed", e);
             reason = e;
@@ -117,7 +119,7 @@ final class SessionLoop implements Runnable {
     /** Connects for the first time. Returns the failure, or null on success. */
     private @Nullable IOException connectFirst() throws InterruptedException {
         if (session.isScoped) { // A scoped session already exists in the space, so keep trying to attach to it.
-            return reattach(new IOException("not connected yet"));
+            return reattach(new IOException("the client has not connected to the space yet"));
         }
         var opening =
                 new Request.OpenSession(Session.OPENING, session.name.high(), session.name.low(), config.leaseMillis());
@@ -240,7 +242,7 @@ final class SessionLoop implements Runnable {
             }
         }
         isUnreachable = true;
-        return new SessionEndedException("the session was closed while it was disconnected");
+        return new SessionEndedException("the client was closed while it had no connection to the space");
     }
 
     private void connect(Request opening, long timeoutMillis) throws IOException {

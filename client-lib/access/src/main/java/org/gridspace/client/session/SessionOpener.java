@@ -12,8 +12,8 @@ import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
 /**
- * Connects to the most likely address of a space and opens a session or attaches to an existing one. Confined to the
- * session's background thread.
+ * Connects to the address at which a space is most likely to answer, and opens a new session or resumes an existing
+ * one. Confined to the session's background thread.
  */
 final class SessionOpener {
     private final Session session;

@@ -8,13 +8,13 @@ import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
 /**
- * Completes the shutdown of a session that the client gave up during a long outage, once the space is reachable again.
- * The space does not know that the session has ended: when it comes back, it grants every session a full lease,
+ * Closes a session in the space after a long outage, during which the client had already abandoned that session. The
+ * space does not know that the session has ended: when the space comes back, it grants every session a full lease,
  * regardless of the length of the outage, and keeps the entries that the session took.
  *
  * <p>This class therefore keeps trying to reach the space. It then acknowledges the takes that were delivered, which
  * makes them final, lets the space restore the entries of all other takes, and releases the session's locks. No caller
- * waits for this. Confined to the session's background thread.
+ * waits for this cleanup. Confined to the session's background thread.
  */
 final class SessionReconciler {
     private static final System.Logger LOG = System.getLogger(SessionReconciler.class.getName());
@@ -107,7 +107,8 @@ final class SessionReconciler {
         try {
             long last = session.unsettled().sendTo(connection);
             if (last == 0) {
-                throw new IOException("replies are still being delivered to their callers");
+                throw new IOException(
+                        "cannot acknowledge earlier takes to the space yet, because their replies are still being delivered to the callers");
             }
             connection.flush();
             awaitReply(connection, last);

@@ -13,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.FrameBuffer;
@@ -46,14 +47,19 @@ final class SocketConnection implements Connection {
     private volatile boolean hasUnwrittenBytes;
 
     private SocketConnection(
-            ClientEnvironment environment, SocketChannel channel, Selector selector, Endpoint address, long deadline)
+            ClientEnvironment environment,
+            Identity identity,
+            SocketChannel channel,
+            Selector selector,
+            Endpoint address,
+            long deadline)
             throws IOException {
         this.environment = environment;
         this.heardAtNanos = environment.nanoTime();
         this.channel = channel;
         this.selector = selector;
         this.key = channel.register(selector, SelectionKey.OP_READ);
-        MemberCredentials keys = environment.credentials();
+        MemberCredentials keys = identity.credentials();
         this.transport = keys == null
                 ? Transport.plain(channel)
                 : TlsTransport.enter(channel, keys, address, () -> await(environment, selector, address, deadline));
@@ -66,19 +72,23 @@ final class SocketConnection implements Connection {
      * @throws WrongSpaceException if a different space answers
      * @throws IOException if nothing answers, the timeout elapses, or the peer uses an unknown protocol
      */
-    static SocketConnection open(ClientEnvironment environment, Endpoint address, long timeoutMillis)
+    static SocketConnection open(ClientEnvironment environment, Identity identity, Endpoint address, long timeoutMillis)
             throws IOException {
-        return open(environment, address, timeoutMillis, ClientPreface.current());
+        return open(environment, identity, address, timeoutMillis, ClientPreface.current());
     }
 
     /**
-     * Like {@link #open(ClientEnvironment, Endpoint, long)}, but sends the given preface, which states the purpose of the
+     * Like {@link #open(ClientEnvironment, Identity, Endpoint, long)}, but sends the given preface, which states the purpose of the
      * connection.
      */
     static SocketConnection open(
-            ClientEnvironment environment, Endpoint address, long timeoutMillis, ClientPreface client)
+            ClientEnvironment environment,
+            Identity identity,
+            Endpoint address,
+            long timeoutMillis,
+            ClientPreface client)
             throws IOException {
-        MemberCredentials keys = environment.credentials();
+        MemberCredentials keys = identity.credentials();
         if (keys != null) {
             keys.renewal().renewInBackgroundIfDue();
         }
@@ -94,7 +104,7 @@ final class SocketConnection implements Connection {
             channel.socket().connect(target, (int) Math.min(Integer.MAX_VALUE, timeoutMillis));
             channel.configureBlocking(false);
             selector = environment.selector();
-            var connection = new SocketConnection(environment, channel, selector, address, deadline);
+            var connection = new SocketConnection(environment, identity, channel, selector, address, deadline);
             connection.exchangePrefaces(client, address, deadline);
             return connection;
         } catch (IOException | RuntimeException e) {

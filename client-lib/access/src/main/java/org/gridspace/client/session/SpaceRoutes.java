@@ -3,6 +3,7 @@ package org.gridspace.client.session;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.keys.Identity;
 
 /**
  * Records how this process reaches each space: over TCP by default, directly if the space is in the same process, or
@@ -45,10 +46,10 @@ public final class SpaceRoutes {
         return SIMULATED.getOrDefault(spaceId, ClientEnvironment.REAL);
     }
 
-    static Connector connector(UUID spaceId, ClientEnvironment environment) {
+    static Connector connector(UUID spaceId, ClientEnvironment environment, Identity identity) {
         InProcessSpace registerInProcess = IN_PROCESS.get(spaceId);
         return registerInProcess == null
-                ? (place, timeoutMillis) -> SocketConnection.open(environment, place, timeoutMillis)
+                ? (place, timeoutMillis) -> SocketConnection.open(environment, identity, place, timeoutMillis)
                 : (place, timeoutMillis) -> new InProcessConnection(registerInProcess);
     }
 }

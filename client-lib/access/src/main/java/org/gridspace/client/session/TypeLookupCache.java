@@ -18,7 +18,7 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches values that a session requests from the space once per key: the IDs of entry types, and the types for IDs.
+ * Caches the ID of each entry type, or the entry type of each ID, so that a session asks the space for it only once.
  * Callers that wait for a value continue in the order of their arrival, and before any caller that finds the value in
  * the cache. Entries of one class therefore keep the order in which a thread wrote them.
  *

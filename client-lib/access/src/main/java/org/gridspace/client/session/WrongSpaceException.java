@@ -4,7 +4,8 @@ import java.util.UUID;
 
 /**
  * Thrown when a different space answers at the address of the expected one. Retrying helps only if the space has
- * several hosts, because a host that is starting opens its own space first, on the same port.
+ * several hosts, because a starting host opens its own space before the replicas of other spaces, which use the same
+ * port.
  */
 final class WrongSpaceException extends SessionUnavailableException {
     private static final long serialVersionUID = 1L;

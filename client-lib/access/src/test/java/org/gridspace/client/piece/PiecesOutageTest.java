@@ -110,7 +110,7 @@ class PiecesOutageTest {
     @Test
     void read_clientIsClosed_failsAtOnce() {
         pieces.close();
-        assertThatThrownBy(this::read).hasMessage("the client is closed");
+        assertThatThrownBy(this::read).hasMessageEndingWith("the client is closed");
         assertThat(passed()).isZero();
     }
 

@@ -39,7 +39,8 @@ abstract class RemoteObject implements Serializable {
     }
 
     private void writeObject(ObjectOutputStream out) throws IOException {
-        throw new InvalidObjectException("a lazy RMI stub must be serialized as the real stub");
+        throw new InvalidObjectException(
+                "cannot serialize the placeholder for an RMI stub; only the stub itself may be serialized");
     }
 
     /** Deserializes and returns the JDK's real invocation handler, which connects to the remote address. */

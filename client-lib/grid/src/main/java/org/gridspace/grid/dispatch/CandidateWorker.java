@@ -2,7 +2,7 @@ package org.gridspace.grid.dispatch;
 
 import java.util.ArrayList;
 import org.gridspace.failure.DeathCertificate;
-import org.gridspace.job.OfferEntry;
+import org.gridspace.job.WorkerOfferEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +19,14 @@ final class CandidateWorker {
 
     private final String workerId;
     private final OwnerReputation reputation;
-    private OfferEntry offer;
+    private WorkerOfferEntry offer;
     private boolean isPresent = true;
     private int assigned;
     private int done;
     private int recalled;
     private double seenMillis;
 
-    CandidateWorker(String workerId, OwnerReputation reputation, OfferEntry offer) {
+    CandidateWorker(String workerId, OwnerReputation reputation, WorkerOfferEntry offer) {
         this.workerId = workerId;
         this.reputation = reputation;
         this.offer = offer;
@@ -36,12 +36,17 @@ final class CandidateWorker {
         return workerId;
     }
 
+    /** Returns the secret name of the queue in which the worker expects its tasks. */
+    String queue() {
+        return String.valueOf(offer.queue);
+    }
+
     OwnerReputation reputation() {
         return reputation;
     }
 
     /** Updates the worker's offer; null means that the worker no longer has one. */
-    void updateOffer(@Nullable OfferEntry latest) {
+    void updateOffer(@Nullable WorkerOfferEntry latest) {
         isPresent = latest != null;
         offer = latest == null ? offer : latest;
     }
@@ -146,8 +151,11 @@ final class CandidateWorker {
 
     @Override
     public String toString() {
-        return "worker "
-                + DeathCertificate.cleaned(workerId.substring(0, Math.min(SHORT_NAME, workerId.length())), SHORT_NAME)
-                + " of " + reputation.owner();
+        return "worker " + shortName(workerId) + " of " + reputation.owner();
+    }
+
+    /** Returns the beginning of a worker's ID, made safe to print. */
+    static String shortName(String workerId) {
+        return DeathCertificate.cleaned(workerId.substring(0, Math.min(SHORT_NAME, workerId.length())), SHORT_NAME);
     }
 }

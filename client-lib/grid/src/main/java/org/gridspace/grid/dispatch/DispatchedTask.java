@@ -2,29 +2,59 @@ package org.gridspace.grid.dispatch;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.gridspace.job.ResultEntry;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.jspecify.annotations.Nullable;
 
-/** The dispatcher's view of a submitted task. All methods are called on the dispatcher's thread. */
+/** The interface through which the task dispatcher accesses a submitted task. Thread-safe. */
 public interface DispatchedTask {
-    /** Returns the task's entry, which includes its number. */
-    TaskEntry entry();
+    /** Returns the task's number within its job. */
+    int number();
 
     /** Returns the oldest Java feature version on which the task runs. */
     int java();
 
-    /** Returns whether the task may run twice at the same time, which is true if it uses no shared objects. */
-    boolean allowsSpeculation();
+    /** Creates the entry for a new attempt; see the fields of {@link QueuedTaskEntry} for the parameters. */
+    QueuedTaskEntry newAttempt(String queue, String avoids);
+
+    /** Returns the task's entry without the fields of an attempt, or null if the task must not be part of a batch. */
+    @Nullable
+    QueuedTaskEntry batchableEntry();
+
+    /** Creates the entry for a new attempt of a batch that starts with this task and holds the given tasks. */
+    QueuedTaskEntry newBatchAttempt(String queue, List<byte[]> tasks);
+
+    /** Returns whether the task may run again after it has succeeded, which is true if it uses no shared objects. */
+    boolean isRepeatable();
+
+    /** Returns the most times that the task may be retried, even if the job allows more. */
+    default int maxRetries() {
+        return Integer.MAX_VALUE;
+    }
+
+    /** Returns whether the task's future is done, for example because it was cancelled. */
+    boolean isDone();
 
     /** Adds a human-readable line to the task's history. */
     void addHistory(String line);
 
-    /** Deserializes a worker's result into a value or an exception. The future never completes exceptionally. */
-    CompletableFuture<ResultVote> read(ResultEntry result);
+    /** Records that the only result that this run of the task needs has arrived, and will be read. Does not block. */
+    void onArrival(TaskResultEntry result);
+
+    /**
+     * Deserializes a worker's result. May block. The future never completes exceptionally.
+     *
+     * @param isTrusted see {@link DispatchContext#isTrusted}
+     * @param arrivedNanos the time at which the result arrived, from {@link System#nanoTime}
+     */
+    CompletableFuture<ResultVote> read(TaskResultEntry result, boolean isTrusted, long arrivedNanos);
 
     /** Completes the task with the outcome on which the given votes agree. */
     void end(List<ResultVote> agreeing);
 
     /** Fails the task without a result, either with a {@code GridException} or because the space rejected it. */
     void fail(Throwable why);
+
+    /** Ends a task that was withdrawn before it had a result. */
+    void withdrawn();
 }

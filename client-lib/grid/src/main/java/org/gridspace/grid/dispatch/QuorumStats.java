@@ -3,7 +3,10 @@ package org.gridspace.grid.dispatch;
 import java.util.List;
 import java.util.Locale;
 
-/** Counts the checks, disagreements and extra runs of a job that uses a quorum. */
+/**
+ * Counts the result checks, disagreements and extra runs of a job that uses a quorum, that is, requires the workers of
+ * several owners to agree on each result.
+ */
 final class QuorumStats {
     private final int quorum;
     private long agreed;

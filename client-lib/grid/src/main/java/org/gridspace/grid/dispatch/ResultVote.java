@@ -6,8 +6,6 @@ import java.util.function.BiPredicate;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.codec.UnstorableValue;
 import org.gridspace.job.ResultEntry;
-import org.gridspace.job.ResultProof;
-import org.gridspace.travel.ResultHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,11 +13,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value the value that the task returned, unless it failed
  * @param failure the exception, or null if the task did not fail
+ * @param isRefused whether the result was refused because it contains something that an untrusted worker may not return
  */
 public record ResultVote(
         ResultEntry result,
         @Nullable Object value,
-        @Nullable Throwable failure) {
+        @Nullable Throwable failure,
+        boolean isRefused) {
     private static final EntryCodec CANONICAL = new EntryCodec();
 
     /**
@@ -39,20 +39,8 @@ public record ResultVote(
         } else if (value == null || other.value == null || value == other.value) {
             return value == other.value;
         }
-        return value.getClass() == other.value.getClass() && Arrays.equals(receivedBytes(), other.receivedBytes())
+        return value.getClass() == other.value.getClass() && Arrays.equals(result.value, other.result.value)
                 || isCanonicallySame(value, other.value);
-    }
-
-    /**
-     * Returns the bytes of the result as received, or the reference to a large result, without the proof that only the
-     * user's own workers add.
-     */
-    private byte[] receivedBytes() {
-        byte[] bytes = result.value == null ? new byte[0] : result.value;
-        if (ResultEntry.Kind.STORED.toString().equals(result.kind)) {
-            return ResultProof.withoutProof(bytes);
-        }
-        return ResultHeader.isPresentIn(bytes) ? Arrays.copyOfRange(bytes, ResultHeader.BYTES, bytes.length) : bytes;
     }
 
     private static boolean isCanonicallySame(Object one, Object other) {
@@ -61,6 +49,21 @@ public record ResultVote(
         } catch (UnstorableValue e) {
             return false; // no canonical encoding exists
         }
+    }
+
+    /** Returns the failure as text. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // a task's exception may fail to build its message
+    String describeFailure() {
+        try {
+            return String.valueOf(failure);
+        } catch (RuntimeException | StackOverflowError e) {
+            return Objects.requireNonNull(failure).getClass().getName();
+        }
+    }
+
+    /** Returns whether the task was cancelled, rather than having thrown a {@code CancellationException}. */
+    public boolean isCancellation() {
+        return ResultEntry.Kind.CANCELLED.toString().equals(result.kind);
     }
 
     /** Returns whether the vote reports what the task did, rather than that the worker could not run it. */

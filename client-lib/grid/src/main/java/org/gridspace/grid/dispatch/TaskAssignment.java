@@ -1,57 +1,39 @@
 package org.gridspace.grid.dispatch;
 
-import java.util.concurrent.CompletableFuture;
-import org.gridspace.client.PendingMatch;
-import org.gridspace.client.SpaceLease;
-import org.jspecify.annotations.Nullable;
+import org.gridspace.job.QueuedTaskEntry;
 
-/** The assignment of a task to one worker. Its entry is either waiting in the space or held by that worker. */
+/** The assignment of a task to one worker. The task's entry is either waiting in the space or leased by that worker. */
 final class TaskAssignment {
     private final CandidateWorker worker;
     private final long sinceMillis;
-    private final CompletableFuture<SpaceLease> lease;
-    private @Nullable PendingMatch<?> recall;
-    private long renewedMillis;
+    private final QueuedTaskEntry entry;
+    private final TaskChannel.Attempt attempt;
     private long lastCheckMillis;
     private boolean isSlow;
     private boolean isAnswered;
-    private boolean isMissing;
 
-    TaskAssignment(CandidateWorker worker, long nowMillis, CompletableFuture<SpaceLease> lease) {
+    TaskAssignment(CandidateWorker worker, long nowMillis, QueuedTaskEntry entry, TaskChannel.Attempt attempt) {
         this.worker = worker;
         this.sinceMillis = nowMillis;
-        this.renewedMillis = nowMillis;
         this.lastCheckMillis = nowMillis;
-        this.lease = lease;
+        this.entry = entry;
+        this.attempt = attempt;
     }
 
     CandidateWorker worker() {
         return worker;
     }
 
-    CompletableFuture<SpaceLease> lease() {
-        return lease;
+    QueuedTaskEntry entry() {
+        return entry;
+    }
+
+    TaskChannel.Attempt attempt() {
+        return attempt;
     }
 
     long ageMillis(long nowMillis) {
         return nowMillis - sinceMillis;
-    }
-
-    /** Returns whether the entry's lease is due for renewal, and if so records it as renewed. */
-    boolean tryStartRenewal(long nowMillis, long leaseMillis) {
-        boolean isDue = nowMillis - renewedMillis >= (isMissing ? Math.min(1_000, leaseMillis / 3) : leaseMillis / 3);
-        renewedMillis = isDue ? nowMillis : renewedMillis;
-        return isDue;
-    }
-
-    /**
-     * Records that the space no longer has the entry. Returns whether it was already missing at the previous renewal,
-     * in which case a result should have arrived by now.
-     */
-    boolean isMissingAgain() {
-        boolean was = isMissing;
-        isMissing = true;
-        return was;
     }
 
     /**
@@ -62,21 +44,6 @@ final class TaskAssignment {
         boolean isDue = nowMillis - lastCheckMillis >= Math.max(400, ageMillis(nowMillis) / 8);
         lastCheckMillis = isDue ? nowMillis : lastCheckMillis;
         return isDue;
-    }
-
-    /** Returns whether a take for the entry is outstanding. */
-    boolean isRecalled() {
-        return recall != null;
-    }
-
-    void setRecall(@Nullable PendingMatch<?> take) {
-        recall = take;
-    }
-
-    void stopRecalling() {
-        if (recall != null) {
-            recall.withdraw();
-        }
     }
 
     /**
@@ -98,5 +65,6 @@ final class TaskAssignment {
 
     void markAnswered() {
         isAnswered = true;
+        attempt.close();
     }
 }

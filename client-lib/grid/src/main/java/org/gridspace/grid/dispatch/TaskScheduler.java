@@ -1,8 +1,6 @@
 package org.gridspace.grid.dispatch;
 
-import java.math.BigDecimal;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -13,24 +11,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.failure.TaskFailed;
-import org.gridspace.job.AttestedResultEntry;
-import org.gridspace.job.ResultEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.Scheduling;
+import org.gridspace.job.TaskResultEntry;
 
 /**
- * Schedules the unfinished tasks of a job: assigns and reassigns them, enforces deadlines and retries, and decides
- * which result is accepted.
+ * Assigns and reassigns the unfinished tasks of a job, and decides which result is accepted. Guarded by its
+ * {@link AssignmentDispatch}.
  */
-final class TaskScheduler implements AssignmentChannel.Listener {
+final class TaskScheduler {
     /**
      * Maximum number of started tasks that still need a worker. This keeps fast workers from running far ahead of the
      * workers that check their results.
@@ -40,7 +36,10 @@ final class TaskScheduler implements AssignmentChannel.Listener {
     private final Scheduling scheduling;
     private final WorkerSelector selector;
     private final QuorumStats quorumStats;
-    private final AssignmentChannel channel;
+    private final TaskChannel channel;
+    private final DispatchContext context;
+    private final TaskDispatch.Listener listener;
+    private final Executor threads;
     private final Executor dispatcherExecutor;
     private final LongSupplier clock;
     private final Random random = new SecureRandom();
@@ -55,18 +54,26 @@ final class TaskScheduler implements AssignmentChannel.Listener {
     /**
      * Creates a scheduler without tasks.
      *
+     * @param dispatcherExecutor runs actions under the lock of the dispatch
+     * @param threads an executor for blocking work
      * @param clock returns the current time in milliseconds
      */
     TaskScheduler(
-            Function<AssignmentChannel.Listener, AssignmentChannel> channelFactory,
+            TaskChannel channel,
             Scheduling scheduling,
+            DispatchContext context,
+            TaskDispatch.Listener listener,
             Executor dispatcherExecutor,
+            Executor threads,
             LongSupplier clock) {
+        this.channel = channel;
         this.scheduling = scheduling;
-        this.selector = new WorkerSelector(scheduling.needs().slots());
+        this.context = context;
+        this.listener = listener;
+        this.selector = new WorkerSelector(scheduling.needs().slots(), context);
         this.quorumStats = new QuorumStats(scheduling.needs().quorum());
-        this.channel = channelFactory.apply(this);
         this.dispatcherExecutor = dispatcherExecutor;
+        this.threads = threads;
         this.clock = clock;
     }
 
@@ -78,10 +85,27 @@ final class TaskScheduler implements AssignmentChannel.Listener {
         return all.isEmpty();
     }
 
-    void add(DispatchedTask dispatchedTask) {
-        var task = new TaskState(dispatchedTask, scheduling, clock.getAsLong());
-        all.put(task.number(), task);
-        queued.add(task);
+    void add(TaskRunRequest order) {
+        TaskState task = all.get(order.number());
+        if (order.task().isDone()) {
+            end(order.number(), true);
+            order.task().withdrawn();
+        } else if (task == null) {
+            task = new TaskState(order, scheduling, context);
+            all.put(task.number(), task);
+            queued.add(task);
+        } else {
+            task.restart(order);
+            awaitingWorker.add(task);
+        }
+    }
+
+    /** Returns where a task is, as a phrase that continues a sentence about the task. */
+    String whereIs(int number) {
+        TaskState task = all.get(number);
+        return task == null || task.assignments().isEmpty()
+                ? " while waiting for a worker"
+                : " while assigned to " + task.assignments().get(0).worker();
     }
 
     /** Assigns as many tasks as the workers have capacity for. */
@@ -112,22 +136,46 @@ final class TaskScheduler implements AssignmentChannel.Listener {
                 return false;
             }
             task.dispatchedTask().addHistory("assigned to " + choice.worker() + ", " + choice.why());
-            choice.worker().recordAssignment();
-            task.addAssignment(channel.write(task, choice.worker(), clock.getAsLong()));
+            assign(task, choice.worker());
         }
         return true;
     }
 
-    /** Checks deadlines, quorums and assignments against the current time and offers. */
+    private void assign(TaskState task, CandidateWorker worker) {
+        QueuedTaskEntry entry = task.dispatchedTask().newAttempt(worker.queue(), "");
+        var assignment = new TaskAssignment(worker, clock.getAsLong(), entry, channel.open(entry));
+        worker.recordAssignment();
+        task.addAssignment(assignment);
+        assignment.attempt().send(new TaskChannel.Listener() {
+            @Override
+            public void onLost() {
+                dispatcherExecutor.execute(() -> onAssignmentLost(task, assignment, "returned no result"));
+            }
+
+            @Override
+            public void onRejected(Throwable why) {
+                dispatcherExecutor.execute(() -> onAssignmentRejected(task, assignment, why));
+            }
+        });
+    }
+
+    private void whenRecalled(
+            CompletableFuture<Boolean> recall, TaskState task, TaskAssignment assignment, String why) {
+        recall.thenAccept(isRecalled -> {
+            if (isRecalled) {
+                dispatcherExecutor.execute(() -> onAssignmentLost(task, assignment, why));
+            }
+        });
+    }
+
+    /** Checks quorums and assignments against the current time and offers. */
     void reconsider() {
         long now = clock.getAsLong();
-        while (!queued.isEmpty()
-                && (queued.element().isOver() || queued.element().isLate(now))) {
-            giveUpIfLate(queued.remove(), now);
+        while (!queued.isEmpty() && queued.element().isOver()) {
+            queued.remove();
         }
         for (TaskState task : List.copyOf(started)) {
-            giveUpIfLate(task, now);
-            if (!task.isOver() && task.isQuorumUnreachable(now, selector.hasEligible(task::isEligible))) {
+            if (!task.isDecided() && task.isQuorumUnreachable(now, selector.hasEligible(task::isEligible))) {
                 quorumStats.undecided();
                 fail(
                         task,
@@ -141,22 +189,6 @@ final class TaskScheduler implements AssignmentChannel.Listener {
         }
     }
 
-    private void giveUpIfLate(TaskState task, long now) {
-        if (!task.isOver() && task.isLate(now)) {
-            String where = task.assignments().isEmpty()
-                    ? "waiting for a worker"
-                    : "assigned to " + task.assignments().get(0).worker();
-            fail(
-                    task,
-                    "has missed its deadline of " + seconds(Objects.requireNonNull(scheduling.deadline())) + " s while "
-                            + where);
-        }
-    }
-
-    private static String seconds(Duration time) {
-        return BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString();
-    }
-
     private void fail(TaskState task, String why) {
         task.dispatchedTask().addHistory(why);
         end(task, true);
@@ -164,14 +196,18 @@ final class TaskScheduler implements AssignmentChannel.Listener {
     }
 
     private void reconsider(TaskState task, TaskAssignment assignment, long now) {
-        channel.renewIfDue(task, assignment, now);
+
         if (task.isOver() || !assignment.worker().isAvailable()) {
-            channel.recall(task, assignment, true, "is no longer available");
+            whenRecalled(assignment.attempt().recallWhenReturned(), task, assignment, "is no longer available");
         } else if (queued.isEmpty() && selector.hasIdle(task::isEligible) && assignment.tryStartCheck(now)) {
-            channel.recall(task, assignment, false, "had not started it while another worker was idle");
+            whenRecalled(
+                    assignment.attempt().recall(),
+                    task,
+                    assignment,
+                    "had not started it while another worker was idle");
         }
         boolean mayCopy = scheduling.needs().quorum() > 1
-                || scheduling.secondCopies() && task.dispatchedTask().allowsSpeculation();
+                || scheduling.secondCopies() && task.dispatchedTask().isRepeatable();
         if (mayCopy
                 && !task.isOver()
                 && !assignment.isSlow()
@@ -186,8 +222,7 @@ final class TaskScheduler implements AssignmentChannel.Listener {
         }
     }
 
-    @Override
-    public void onAssignmentLost(TaskState task, TaskAssignment assignment, String why) {
+    private void onAssignmentLost(TaskState task, TaskAssignment assignment, String why) {
         if (!assignment.isAnswered() && removeAssignment(task, assignment)) {
             assignment.worker().recordRecall(!task.isOver());
             if (!task.isOver()) {
@@ -197,8 +232,7 @@ final class TaskScheduler implements AssignmentChannel.Listener {
         }
     }
 
-    @Override
-    public void onAssignmentRejected(TaskState task, TaskAssignment assignment, Throwable why) {
+    private void onAssignmentRejected(TaskState task, TaskAssignment assignment, Throwable why) {
         if (removeAssignment(task, assignment)) {
             assignment.worker().recordRecall(false);
             if (!task.isOver()) {
@@ -210,7 +244,7 @@ final class TaskScheduler implements AssignmentChannel.Listener {
 
     private boolean removeAssignment(TaskState task, TaskAssignment assignment) {
         boolean was = task.assignments().remove(assignment);
-        assignment.stopRecalling();
+        assignment.attempt().close();
         forgetIfDone(task);
         return was;
     }
@@ -219,12 +253,17 @@ final class TaskScheduler implements AssignmentChannel.Listener {
         if (task.isOver() && task.assignments().isEmpty()) {
             all.remove(task.number());
             started.remove(task);
-            channel.forget(task);
         }
     }
 
-    /** Handles a result from a worker. Returns false if the result is not needed. */
-    boolean onResult(ResultEntry result) {
+    /** Handles a result from a worker. A result that is not needed is discarded. */
+    void onResult(TaskResultEntry result) {
+        if (!accept(result)) {
+            threads.execute(() -> context.discard(result));
+        }
+    }
+
+    private boolean accept(TaskResultEntry result) {
         TaskState task = all.get(result.number);
         TaskAssignment assignment = task == null
                 ? null
@@ -243,30 +282,36 @@ final class TaskScheduler implements AssignmentChannel.Listener {
             return false;
         }
         selector.recordResult(assignment.worker(), assignment.ageMillis(clock.getAsLong()));
-        task.dispatchedTask().read(result).thenAcceptAsync(vote -> onVote(task, assignment, vote), dispatcherExecutor);
+        long now = System.nanoTime();
+        DispatchedTask its = task.dispatchedTask();
+        threads.execute(() -> its.read(result, context.isTrusted(result), now)
+                .thenAcceptAsync(vote -> onVote(task, assignment, vote), dispatcherExecutor));
         return true;
     }
 
-    private boolean isAnswer(ResultEntry result, TaskAssignment assignment) {
+    private boolean isAnswer(TaskResultEntry result, TaskAssignment assignment) {
         return !assignment.isAnswered()
+                && Objects.equals(assignment.entry().attempt, result.attempt)
                 && assignment.worker().workerId().equals(result.worker)
                 && (scheduling.needs().quorum() == 1
-                        || AttestedResultEntry.isOf(
-                                assignment.worker().reputation().owner(), result));
+                        || context.isAttested(assignment.worker().reputation().owner(), assignment.entry(), result));
     }
 
     @SuppressWarnings("checkstyle:IllegalCatch") // the job's comparison may throw anything; only this task fails
     private void onVote(TaskState task, TaskAssignment assignment, ResultVote vote) {
         removeAssignment(task, assignment);
-        if (task.isOver()) {
+        if (task.isDecided()) {
             return;
         }
-        Throwable failure = vote.failure();
+        if (!task.accepts(assignment.worker())) { // assigned before the task was restricted to trusted workers
+            awaitingWorker.add(task);
+            return;
+        }
         task.dispatchedTask()
                 .addHistory(
-                        failure == null
+                        vote.failure() == null
                                 ? "returned a result on " + assignment.worker()
-                                : "failed on " + assignment.worker() + ": " + failure);
+                                : "failed on " + assignment.worker() + ": " + vote.describeFailure());
         List<TaskState.Ballot> agreeing;
         try {
             agreeing = task.count(new TaskState.Ballot(assignment.worker(), vote), random.nextDouble());
@@ -276,13 +321,7 @@ final class TaskScheduler implements AssignmentChannel.Listener {
                     .fail(new TaskFailed("the results of task " + task.number() + " cannot be compared: " + e, e));
             return;
         }
-        int retry = agreeing.isEmpty() || failure == null || failure instanceof CancellationException
-                ? 0
-                : task.retry(assignment.worker());
-        if (retry > 0) {
-            task.dispatchedTask().addHistory("running again: retry " + retry + " of " + scheduling.retries());
-        }
-        if (retry > 0 || agreeing.isEmpty()) {
+        if (agreeing.isEmpty()) {
             awaitingWorker.add(task);
         } else {
             decide(task, agreeing);
@@ -291,17 +330,18 @@ final class TaskScheduler implements AssignmentChannel.Listener {
 
     private void decide(TaskState task, List<TaskState.Ballot> agreeing) {
         List<TaskState.Ballot> outvoted = task.outvotedBy(agreeing);
-        if (scheduling.needs().quorum() > 1) {
+        if (scheduling.needs().quorum() > 1 && !task.order().isRerun()) {
             quorumStats.recordDecision(agreeing, outvoted);
             outvoted.forEach(ballot -> task.dispatchedTask().addHistory(ballot.from() + " was outvoted"));
             task.dispatchedTask()
                     .addHistory(
                             agreeing.size() == 1
-                                    ? "accepted without a check because the worker's" + " owner has a good record"
+                                    ? "accepted without a check because the worker's owner has a good record"
                                     : agreeing.size() + " owners agree");
         }
-        end(task, true);
-        task.dispatchedTask().end(agreeing.stream().map(TaskState.Ballot::vote).toList());
+        task.markDecided();
+        listener.onOutcome(
+                task.order(), agreeing.stream().map(TaskState.Ballot::vote).toList());
     }
 
     /** Cancels a task whose result is no longer wanted. */
@@ -315,10 +355,12 @@ final class TaskScheduler implements AssignmentChannel.Listener {
     private void end(TaskState task, boolean stops) {
         task.markOver();
         awaitingWorker.remove(task);
-        if (stops && !task.assignments().isEmpty()) {
-            channel.stop(task);
+        for (TaskAssignment assignment : List.copyOf(task.assignments())) {
+            if (stops) {
+                assignment.attempt().stop();
+            }
+            whenRecalled(assignment.attempt().recallWhenReturned(), task, assignment, "no longer needs to run it");
         }
-        task.assignments().forEach(assignment -> channel.recall(task, assignment, true, "no longer needs to run it"));
         forgetIfDone(task);
     }
 
@@ -329,11 +371,6 @@ final class TaskScheduler implements AssignmentChannel.Listener {
                 .toList();
         unassigned.forEach(task -> end(task, false));
         return unassigned.stream().map(TaskState::number).collect(Collectors.toSet());
-    }
-
-    /** Removes the remaining entries of the finished job from the space. */
-    CompletableFuture<?> clear() {
-        return channel.clear(started);
     }
 
     /** Returns the statistics of quorum checks; empty if the job has no quorum. */

@@ -1,10 +1,8 @@
 package org.gridspace.grid.dispatch;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gridspace.job.Scheduling;
@@ -12,41 +10,44 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks one task until a result is accepted: the workers that it is assigned to, the results that they returned, and
- * how many more are needed.
+ * how many more results are needed.
  */
 final class TaskState {
     /** Maximum number of assignments beyond the quorum, and of disagreeing results, before the task is given up. */
     private static final int MAX_EXTRA_ATTEMPTS = 2;
 
-    private final DispatchedTask dispatchedTask;
     private final Scheduling scheduling;
-    private final long sinceMillis;
+    private final DispatchContext context;
     private final List<TaskAssignment> assignments = new ArrayList<>();
 
     /** The ballots, grouped so that those that agree are in the same list. */
     private final List<List<Ballot>> voteGroups = new ArrayList<>();
 
-    private @Nullable OwnerReputation trustedOwner;
-    private @Nullable CandidateWorker failedAt;
+    private TaskRunRequest order;
+    private @Nullable OwnerReputation reputableOwner;
     private boolean hasBegun;
     private boolean isOver;
-    private int retried;
+    private boolean isDecided;
     private long stuckSinceMillis = -1;
 
     record Ballot(CandidateWorker from, ResultVote vote) {}
 
-    TaskState(DispatchedTask dispatchedTask, Scheduling scheduling, long nowMillis) {
-        this.dispatchedTask = dispatchedTask;
+    TaskState(TaskRunRequest order, Scheduling scheduling, DispatchContext context) {
+        this.order = order;
         this.scheduling = scheduling;
-        this.sinceMillis = nowMillis;
+        this.context = context;
+    }
+
+    TaskRunRequest order() {
+        return order;
     }
 
     DispatchedTask dispatchedTask() {
-        return dispatchedTask;
+        return order.task();
     }
 
     int number() {
-        return Objects.requireNonNull(dispatchedTask.entry().number);
+        return order.number();
     }
 
     List<TaskAssignment> assignments() {
@@ -65,9 +66,13 @@ final class TaskState {
         isOver = true;
     }
 
-    boolean isLate(long nowMillis) {
-        Duration deadline = scheduling.deadline();
-        return deadline != null && Duration.ofMillis(nowMillis - sinceMillis).compareTo(deadline) > 0;
+    /** Returns whether the current order has its outcome. The task is then either withdrawn or submitted again. */
+    boolean isDecided() {
+        return isDecided || isOver;
+    }
+
+    void markDecided() {
+        isDecided = true;
     }
 
     /**
@@ -76,14 +81,15 @@ final class TaskState {
      */
     void addAssignment(TaskAssignment assignment) {
         OwnerReputation its = assignment.worker().reputation();
-        trustedOwner = !hasBegun && !scheduling.checksAll() && its.checkRate() < 1 ? its : null;
+        reputableOwner = !hasBegun && !scheduling.checksAll() && its.checkRate() < 1 ? its : null;
         hasBegun = true;
         stuckSinceMillis = -1;
         assignments.add(assignment);
     }
 
+    /** A rerun needs no quorum, because its worker is trusted. */
     private int quorum() {
-        return trustedOwner != null && trustedOwner.checkRate() < 1
+        return order.isRerun() || reputableOwner != null && reputableOwner.checkRate() < 1
                 ? 1
                 : scheduling.needs().quorum();
     }
@@ -100,7 +106,7 @@ final class TaskState {
     boolean needsAssignment() {
         long counted =
                 assignments.stream().filter(assignment -> !assignment.isSlow()).count();
-        return !isOver
+        return !isDecided()
                 && largestGroup().size() + counted < quorum()
                 && assignments.size() < scheduling.needs().quorum() + MAX_EXTRA_ATTEMPTS;
     }
@@ -112,13 +118,19 @@ final class TaskState {
         Predicate<CandidateWorker> isSame = scheduling.needs().quorum() > 1
                 ? other -> other.reputation() == worker.reputation()
                 : other -> other == worker;
-        return worker.supportsJava(dispatchedTask.java())
+        return worker.supportsJava(order.task().java())
+                && accepts(worker)
                 && assignments.stream().map(TaskAssignment::worker).noneMatch(isSame)
                 && ballots().map(Ballot::from).noneMatch(isSame);
     }
 
+    /** Returns whether a result of the worker counts for the current order. */
+    boolean accepts(CandidateWorker worker) {
+        return !order.isRerun() || context.trusts(worker.reputation().owner());
+    }
+
     boolean hasFailedAt(CandidateWorker worker) {
-        return worker == failedAt;
+        return worker.workerId().equals(order.failedAt());
     }
 
     /**
@@ -128,8 +140,8 @@ final class TaskState {
      *     accepted unchecked
      */
     List<Ballot> count(Ballot ballot, double random) {
-        trustedOwner = trustedOwner != null && ballot.vote.failure() == null && random >= trustedOwner.checkRate()
-                ? trustedOwner
+        reputableOwner = reputableOwner != null && ballot.vote.failure() == null && random >= reputableOwner.checkRate()
+                ? reputableOwner
                 : null;
         List<Ballot> its = voteGroups.stream()
                 .filter(group ->
@@ -151,17 +163,11 @@ final class TaskState {
                 .toList();
     }
 
-    /**
-     * Discards the votes after a failure on the given worker. Returns the number of the retry, or 0 if no retries are
-     * left.
-     */
-    int retry(CandidateWorker at) {
-        if (retried >= scheduling.retries()) {
-            return 0;
-        }
+    /** Discards the votes of the previous order. Its assignments that are still running count for the new one. */
+    void restart(TaskRunRequest next) {
+        order = next;
+        isDecided = false;
         voteGroups.clear();
-        failedAt = at;
-        return ++retried;
     }
 
     /**

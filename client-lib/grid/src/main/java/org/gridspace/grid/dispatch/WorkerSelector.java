@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.gridspace.job.OfferEntry;
 import org.gridspace.job.Owner;
+import org.gridspace.job.WorkerOfferEntry;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the workers that have offered to run a job's tasks and selects the best worker for each task. */
@@ -17,6 +17,7 @@ final class WorkerSelector {
     private static final double UNKNOWN_MILLIS = 1_000;
 
     private final int slotsEach;
+    private final DispatchContext context;
     private final Map<String, CandidateWorker> workers = new LinkedHashMap<>();
     private final Map<String, OwnerReputation> owners = new LinkedHashMap<>();
     private List<CandidateWorker> present = List.of();
@@ -36,7 +37,8 @@ final class WorkerSelector {
      *
      * @param slotsEach the number of worker slots that one task occupies
      */
-    WorkerSelector(int slotsEach) {
+    WorkerSelector(int slotsEach, DispatchContext context) {
+        this.context = context;
         this.slotsEach = slotsEach;
     }
 
@@ -49,29 +51,32 @@ final class WorkerSelector {
      * Replaces the current offers with the given ones, which are ordered oldest first. In a grid with credentials, an
      * offer that no member has signed is ignored.
      */
-    void updateOffers(List<OfferEntry> offers) {
-        var latest = new LinkedHashMap<String, OfferEntry>();
-        for (OfferEntry offer : offers) {
-            if (offer.worker != null && (workers.containsKey(offer.worker) || admit(offer.worker, offer))) {
-                latest.put(offer.worker, offer);
+    void updateOffers(List<WorkerOfferEntry> offers) {
+        var latest = new LinkedHashMap<String, WorkerOfferEntry>();
+        for (WorkerOfferEntry offer : offers) {
+            // Offers are identified by their secret queue, so that no worker can replace another's offer.
+            if (offer.worker != null
+                    && offer.queue != null
+                    && (workers.containsKey(offer.queue) || admit(offer.worker, offer.queue, offer))) {
+                latest.put(offer.queue, offer);
             }
         }
         present.forEach(worker -> worker.updateOffer(null));
         present = workers.values().stream()
-                .filter(worker -> latest.containsKey(worker.workerId()))
+                .filter(worker -> latest.containsKey(worker.queue()))
                 .toList();
-        present.forEach(worker -> worker.updateOffer(latest.get(worker.workerId())));
+        present.forEach(worker -> worker.updateOffer(latest.get(worker.queue())));
     }
 
-    private boolean admit(String worker, OfferEntry offer) {
-        Owner owner = Owner.behind(offer.words(), offer.attestation, Owner.of(offer.whose));
-        if (owner.equals(Owner.UNPROVEN)) {
+    private boolean admit(String worker, String queue, WorkerOfferEntry offer) {
+        Owner owner = context.ownerOf(offer);
+        if (owner.equals(Owner.UNPROVEN) || context.isForTrustedWorkersOnly() && !context.trusts(owner)) {
             return false;
         } else if (workers.size() >= 2 * MAX_OFFERS) {
             workers.values().retainAll(Set.copyOf(present));
         }
         workers.put(
-                worker,
+                queue,
                 new CandidateWorker(
                         worker, owners.computeIfAbsent(owner.key(), key -> new OwnerReputation(owner)), offer));
         return true;

@@ -1,10 +1,12 @@
 /**
- * Assigns a job's tasks to workers, for jobs whose tasks are not pulled from the queue. This code runs in the master.
- * It reads the workers' offers, selects workers, reassigns tasks and decides which result is accepted. See
- * {@code docs/internals/scheduling.md} for the rationale.
+ * Gets a job's tasks to workers. This code runs in the master, which uses it through
+ * {@link org.gridspace.grid.dispatch.JobDispatcher}. See {@code docs/internals/scheduling.md} for the rationale.
  *
- * <p>All other classes are guarded by the {@link org.gridspace.grid.dispatch.Dispatcher}. This package may import
- * {@code job}, {@code client} and lower layers, but not {@code grid}.
+ * <p>There are three layers. {@code TaskSupervisor} decides on retries and deadlines. A {@code TaskDispatch} runs a task
+ * once, either from a queue ({@code QueueDispatch}) or on selected workers ({@code AssignmentDispatch}, whose lock guards
+ * the scheduler and its state). A {@code TaskChannel} keeps the attempts in the space.
+ *
+ * <p>This package may import {@code job}, {@code client} and lower layers, but not {@code grid}.
  */
 @Internal
 @NullMarked

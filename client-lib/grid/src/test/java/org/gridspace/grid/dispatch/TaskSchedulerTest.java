@@ -3,119 +3,74 @@ package org.gridspace.grid.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.gridspace.grid.dispatch.FakeJob.Sent;
+import org.gridspace.grid.dispatch.FakeJob.Task;
 import org.gridspace.job.JobNeeds;
-import org.gridspace.job.OfferEntry;
-import org.gridspace.job.ResultEntry;
 import org.gridspace.job.Scheduling;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.WorkerOfferEntry;
 import org.junit.jupiter.api.Test;
 
-/** Tests quorums, retries, deadlines and speculative execution, with a fake clock and without a space or workers. */
+/** Tests quorums, retries, deadlines and speculative execution for assigned tasks, with a fake clock. */
 class TaskSchedulerTest {
-    private static final UUID JOB = new UUID(1, 2);
-
-    private final FakeGrants grants = new FakeGrants();
-    private long nowMillis;
+    private final FakeJob job = new FakeJob();
+    private final Queue<Runnable> steps = new ArrayDeque<>();
+    private TaskSupervisor supervisor;
     private TaskScheduler scheduler;
 
-    /**
-     * Records each assignment as "number worker". The fake workers start at once, so no assignment can be withdrawn.
-     */
-    private static final class FakeGrants implements AssignmentChannel {
-        final List<String> granted = new ArrayList<>();
-        final List<Integer> stopped = new ArrayList<>();
-
+    /** Does what {@link AssignmentDispatch} does, without its thread. */
+    private final class StepwiseDispatch implements TaskDispatch {
         @Override
-        public TaskAssignment write(TaskState task, CandidateWorker to, long nowMillis) {
-            granted.add(task.number() + " " + to.workerId());
-            return new TaskAssignment(to, nowMillis, new CompletableFuture<>());
+        public void submit(TaskRunRequest order) {
+            steps.add(() -> scheduler.add(order));
         }
 
         @Override
-        public void renewIfDue(TaskState task, TaskAssignment assignment, long nowMillis) {}
-
-        @Override
-        public void recall(TaskState task, TaskAssignment assignment, boolean waits, String why) {}
-
-        @Override
-        public void stop(TaskState task) {
-            stopped.add(task.number());
+        public void withdraw(DispatchedTask task, boolean stops) {
+            steps.add(() -> scheduler.end(task.number(), stops));
         }
 
         @Override
-        public void forget(TaskState task) {}
+        public Set<Integer> withdrawUnstarted() {
+            return scheduler.cancelUnassigned();
+        }
 
         @Override
-        public CompletableFuture<?> clear(Collection<TaskState> tasks) {
-            return CompletableFuture.completedFuture(null);
+        public Runnable onResult(TaskResultEntry result) {
+            return () -> scheduler.onResult(result);
+        }
+
+        @Override
+        public String whereIs(DispatchedTask task) {
+            return scheduler.whereIs(task.number());
         }
     }
 
-    /** A task whose value is the message of its result. */
-    private record Task(int number, CompletableFuture<Object> outcome) implements DispatchedTask {
-        @Override
-        public TaskEntry entry() {
-            return TaskEntry.template(JOB, number);
-        }
-
-        @Override
-        public int java() {
-            return 17;
-        }
-
-        @Override
-        public boolean allowsSpeculation() {
-            return true;
-        }
-
-        @Override
-        public void addHistory(String line) {}
-
-        @Override
-        public CompletableFuture<ResultVote> read(ResultEntry result) {
-            return CompletableFuture.completedFuture(
-                    result.message == null
-                            ? new ResultVote(result, null, new IllegalStateException("thrown at " + result.worker))
-                            : new ResultVote(result, result.message, null));
-        }
-
-        @Override
-        public void end(List<ResultVote> agreeing) {
-            ResultVote first = agreeing.get(0);
-            outcome.complete(first.failure() == null ? first.value() : first.failure());
-        }
-
-        @Override
-        public void fail(Throwable why) {
-            outcome.complete(why);
-        }
-
-        /** Returns the value or the failure as text, or "running" if the task has not finished. */
-        String state() {
-            return String.valueOf(outcome.getNow("running"));
-        }
-    }
-
-    /** Starts a job on workers with one slot each. A worker's owner is the first letter of its name. */
+    /** Starts a job on workers with one slot each. */
     private void start(int quorum, int retries, Duration deadline, boolean secondCopies, String... workers) {
         var needs = new JobNeeds(Set.of(), 0, 1, quorum);
         var terms = new Scheduling(0, needs, Object::equals, false, retries, deadline, secondCopies, true);
-        scheduler = new TaskScheduler(listener -> grants, terms, Runnable::run, () -> nowMillis);
+        Function<TaskDispatch.Listener, TaskDispatch> factory = listener -> {
+            scheduler = new TaskScheduler(job, terms, job, listener, steps::add, Runnable::run, () -> job.nowMillis);
+            return new StepwiseDispatch();
+        };
+        supervisor = new TaskSupervisor("job", terms, job, factory, Runnable::run, () -> job.nowMillis);
+        job.workers.addAll(List.of(workers));
         scheduler
                 .selector()
                 .updateOffers(Stream.of(workers).map(TaskSchedulerTest::offer).toList());
     }
 
-    private static OfferEntry offer(String worker) {
-        OfferEntry offer = OfferEntry.template(JOB);
+    private static WorkerOfferEntry offer(String worker) {
+        var offer = new WorkerOfferEntry();
         offer.worker = worker;
+        offer.queue = worker;
         offer.whose = worker.charAt(0) + " " + worker.charAt(0);
         offer.java = 17;
         offer.slots = 1;
@@ -123,28 +78,52 @@ class TaskSchedulerTest {
         return offer;
     }
 
-    private Task submit(int number) {
-        var task = new Task(number, new CompletableFuture<>());
-        scheduler.add(task);
+    /** Runs the pending steps. The fake workers start at once, so no assignment can be taken back. */
+    private void settle() {
+        while (!steps.isEmpty()) {
+            steps.remove().run();
+        }
         scheduler.grant();
+        job.sent.forEach(attempt -> attempt.isLeased = true);
+    }
+
+    private Task submit(int number) {
+        var task = new Task(number, supervisor);
+        settle();
         return task;
+    }
+
+    /** Returns the task's latest attempt at the worker, or its first attempt if the worker has none. */
+    private Sent attempt(int number, String worker) {
+        return job.sent.stream()
+                .filter(each -> each.entry.number == number)
+                .reduce((one, later) -> later.entry.queue.equals(worker) ? later : one)
+                .orElseThrow();
     }
 
     /** Delivers a value, or an exception for null, and returns whether the result was wanted. */
     private boolean answer(int number, String worker, String value) {
-        ResultEntry result =
-                ResultEntry.of(JOB, number, value == null ? ResultEntry.Kind.THREW : ResultEntry.Kind.RETURNED);
-        result.worker = worker;
-        result.message = value;
-        boolean isWanted = scheduler.onResult(result);
-        scheduler.grant();
-        return isWanted;
+        return deliver(attempt(number, worker).result(worker, value));
+    }
+
+    private boolean deliver(TaskResultEntry result) {
+        supervisor.dispatch().onResult(result).run();
+        settle();
+        return !job.discarded.contains(result);
     }
 
     private void advance(long millis) {
-        nowMillis += millis;
+        job.nowMillis += millis;
+        supervisor.tick();
         scheduler.reconsider();
-        scheduler.grant();
+        settle();
+    }
+
+    private List<Integer> stopped() {
+        return job.sent.stream()
+                .filter(each -> each.isStopped)
+                .map(each -> each.entry.number)
+                .toList();
     }
 
     @Test
@@ -152,7 +131,7 @@ class TaskSchedulerTest {
         start(2, 0, null, false, "a1", "a2", "b1");
         Task task = submit(0);
 
-        assertThat(grants.granted).containsExactly("0 a1", "0 b1");
+        assertThat(job.attempts()).containsExactly("0 a1", "0 b1");
         answer(0, "a1", "25");
         assertThat(task.state()).isEqualTo("running");
         answer(0, "b1", "25");
@@ -209,7 +188,7 @@ class TaskSchedulerTest {
         assertThat(task.state()).isEqualTo("running");
         answer(0, "a2", null);
 
-        assertThat(grants.granted).containsExactly("0 a1", "0 a2");
+        assertThat(job.attempts()).containsExactly("0 a1", "0 a2");
         assertThat(task.state()).contains("thrown at a2");
     }
 
@@ -225,7 +204,7 @@ class TaskSchedulerTest {
 
         assertThat(running.state()).contains("missed its deadline of 3600 s", "while assigned to worker a1");
         assertThat(waiting.state()).contains("missed its deadline", "while waiting for a worker");
-        assertThat(grants.stopped).containsExactly(0);
+        assertThat(stopped()).containsExactly(0);
     }
 
     @Test
@@ -237,12 +216,83 @@ class TaskSchedulerTest {
         answer(1, "a2", "quick");
 
         advance(1_000);
-        assertThat(grants.granted).containsExactly("0 a1", "1 a2");
+        assertThat(job.attempts()).containsExactly("0 a1", "1 a2");
         advance(1);
-        assertThat(grants.granted).endsWith("0 a2");
+        assertThat(job.attempts()).endsWith("0 a2");
 
         answer(0, "a2", "copy");
         assertThat(slow.state()).isEqualTo("copy");
-        assertThat(grants.stopped).containsExactly(0);
+        assertThat(stopped()).containsExactly(0);
+    }
+
+    @Test
+    void quorum_resultOfAnotherAttemptOrWithAnInvalidSignature_isNotCounted() {
+        start(2, 0, null, false, "a1", "b1");
+        Task task = submit(0);
+        TaskResultEntry forged = attempt(0, "a1").result("a1", "9");
+        forged.attestation = new byte[1];
+
+        assertThat(deliver(forged)).isFalse();
+        assertThat(deliver(attempt(0, "a1").result("b1", "9"))).isFalse();
+
+        answer(0, "a1", "25");
+        answer(0, "b1", "25");
+        assertThat(task.state()).isEqualTo("25");
+    }
+
+    @Test
+    void offer_withAnotherWorkersId_doesNotReplaceThatWorkersOffer() {
+        start(1, 0, null, false);
+        WorkerOfferEntry impostor = offer("a1");
+        impostor.queue = "impostor";
+        impostor.java = 0;
+        scheduler.selector().updateOffers(List.of(offer("a1"), impostor));
+
+        submit(0);
+
+        assertThat(job.attempts()).containsExactly("0 a1");
+    }
+
+    @Test
+    void trustedWorkersOnly_otherOffersAreIgnored() {
+        job.isForTrustedWorkersOnly = true;
+        start(1, 0, null, false, "a1", "t1");
+
+        submit(0);
+        submit(1);
+
+        assertThat(job.attempts()).containsExactly("0 t1");
+    }
+
+    @Test
+    void rerun_isNotDecidedByAnUntrustedWorkerThatWasStillRunningTheTask() {
+        start(1, 0, null, true, "a1", "b1");
+        Task task = submit(0);
+        submit(1);
+        advance(1_000);
+        answer(1, "b1", "quick");
+        advance(10_000);
+        assertThat(job.attempts()).endsWith("0 b1");
+        job.workers.add("t1");
+        scheduler.selector().updateOffers(List.of(offer("a1"), offer("b1"), offer("t1")));
+        answer(0, "b1", FakeJob.REFUSED);
+
+        answer(0, "a1", "forged");
+        assertThat(task.state()).isEqualTo("running");
+        answer(0, "t1", "right");
+
+        assertThat(task.state()).isEqualTo("right");
+    }
+
+    @Test
+    void refusedResult_isComputedAgainByATrustedWorker() {
+        start(1, 0, null, false, "a1", "a2", "t1");
+        Task task = submit(0);
+
+        answer(0, "a1", FakeJob.REFUSED);
+        answer(0, "t1", "any object");
+
+        assertThat(job.attempts()).containsExactly("0 a1", "0 t1");
+        assertThat(task.state()).isEqualTo("any object");
     }
 }

@@ -15,7 +15,7 @@ public sealed interface HeapChange {
      *
      * @param node the node ID
      * @param kind the kind of node
-     * @param type the Java type: a {@link SharedType} descriptor, or the class name of an array
+     * @param type the Java type: a {@link SharedClassDescriptor} descriptor, or the class name of an array
      * @param length the number of slots, or of bytes for a block
      * @param parts the initial contents
      */

@@ -1,6 +1,9 @@
 package org.gridspace.vocabulary.heap;
 
-/** The kind of a node in a heap of shared objects. The ordinal is sent and stored, so only append constants. */
+/**
+ * The kind of a node (an object or array) in a heap of shared objects. The ordinal is sent and stored, so only append
+ * constants.
+ */
 public enum HeapKind {
     /** An object, with one slot per field. It is removed when garbage collection finds it unreachable. */
     OBJECT,

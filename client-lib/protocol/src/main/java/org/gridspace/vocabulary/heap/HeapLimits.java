@@ -1,6 +1,9 @@
 package org.gridspace.vocabulary.heap;
 
-/** Size and time limits for heaps of shared objects, their steps and the replies to those steps. */
+/**
+ * Size and time limits for heaps of shared objects, for the requests ({@link HeapStep}) to these heaps, and for the
+ * replies.
+ */
 public final class HeapLimits {
     /** Objects with IDs from 1 to this value are roots: they are looked up by ID and never garbage collected. */
     public static final int ROOTS = 255;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the nodes that other sessions changed since the step's {@code epoch}, and the requested nodes; small
  *     changes include their contents
  * @param recalls the monitors held by this session that others are waiting for
- * @param round the garbage collection status if a collection is waiting for this holder, has missed it or was requested
- *     by it; otherwise null
+ * @param round the garbage collection status; null unless a collection is waiting for this process, has missed this
+ *     process, or was requested by this process
  */
 public record HeapNews(
         long token,

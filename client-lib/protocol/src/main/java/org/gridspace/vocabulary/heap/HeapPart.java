@@ -1,8 +1,8 @@
 package org.gridspace.vocabulary.heap;
 
 /**
- * The new contents of one slot or byte range of a heap node. The node's {@link HeapKind} determines which of the two it
- * is.
+ * The new contents of one part of a node (an object or array) in a heap of shared objects. Depending on the node's
+ * {@link HeapKind}, the part is a slot (one field or array element) or a byte range.
  *
  * @param at the zero-based slot index, or the byte offset in a block
  * @param bytes the complete value of the slot (empty for null), or the bytes that overwrite the range of a block

@@ -1,8 +1,9 @@
 package org.gridspace.vocabulary.heap;
 
 /**
- * A request for one segment of a node that is too large for {@link HeapNews}. Equal requests have equal results, so a
- * worker sends one request for all its tasks. The request is rejected if the node has changed in the meantime.
+ * A request for one segment of a shared object or array (a node) that is too large for {@link HeapNews}. Equal requests
+ * have equal results, so a worker sends one request for all its tasks. The request is rejected if the node has changed
+ * in the meantime.
  *
  * @param heap the heap ID
  * @param node the node ID

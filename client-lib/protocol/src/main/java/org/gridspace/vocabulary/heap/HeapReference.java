@@ -5,9 +5,10 @@ import java.util.Arrays;
 import java.util.function.LongPredicate;
 
 /**
- * Encodes and decodes references between the nodes of a heap, which are the only slot contents that the space
- * interprets. A slot that refers to an array or object starts with a tag byte and the node ID. A slot with a serialized
- * value lists the IDs of the shared objects in that value in a trailer, which deserializers ignore. Stateless.
+ * Encodes and decodes references between the nodes (objects and arrays) of a shared heap. A slot is one field or array
+ * element, and references are the only slot contents that the space interprets. A slot that refers to an array or
+ * object starts with a tag byte and the node ID. A slot with a serialized value lists the IDs of the shared objects in
+ * that value in a trailer, which deserializers ignore. Stateless.
  */
 public final class HeapReference {
     /** Tag of a slot that refers to an array. */

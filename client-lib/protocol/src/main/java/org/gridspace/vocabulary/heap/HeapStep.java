@@ -21,9 +21,9 @@ import java.util.List;
  * @param releases the monitors to release
  * @param then the final action
  * @param wanted the nodes whose contents the reply should include if they have changed
- * @param holder a positive random ID, the same in all steps of a process, with which the process declares that it
- *     reports its references ({@link HeapGcAction}, {@link HeapReference}). A value of 0 means that it does not, which
- *     permanently disables garbage collection of the heap
+ * @param holder a positive random ID that is the same in all steps of a process. By sending it, the process promises to
+ *     report the nodes that it references ({@link HeapGcAction}, {@link HeapReference}). A value of 0 makes no such
+ *     promise, and permanently disables garbage collection of the heap
  */
 public record HeapStep(
         HeapId heap,
@@ -117,8 +117,8 @@ public record HeapStep(
 
     private static void require(long count, long most, String what) {
         if (count > most) {
-            throw new IllegalArgumentException(
-                    "too many " + what + " in one step: " + count + " (the maximum is " + most + ")");
+            throw new IllegalArgumentException("too many " + what + " in one request for shared objects: " + count
+                    + " (the maximum is " + most + ")");
         }
     }
 

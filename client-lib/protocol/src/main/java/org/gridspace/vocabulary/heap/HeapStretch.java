@@ -3,7 +3,7 @@ package org.gridspace.vocabulary.heap;
 import java.util.List;
 
 /**
- * One segment of a large heap node, as returned for a {@link HeapReading}.
+ * One segment of a large shared object or array (a heap node), as returned for a {@link HeapReading}.
  *
  * @param kind the kind of node
  * @param type the Java type of the node

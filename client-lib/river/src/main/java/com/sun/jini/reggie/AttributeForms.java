@@ -21,8 +21,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list of Jini attributes in the marshalled form in which lookup services store them. The attributes can be passed on
- * without having their classes and without deserializing their values. Immutable.
+ * A list of Jini attributes in the marshalled form in which lookup services store them. A process can pass the
+ * attributes on without having their classes and without deserializing their values. Immutable.
  */
 @NullMarked
 public final class AttributeForms implements Serializable {
@@ -147,13 +147,15 @@ public final class AttributeForms implements Serializable {
 
     private static void requireFitting(AttributeForms templates, AttributeForms changes) {
         if (templates.forms.length != changes.forms.length) {
-            throw new IllegalArgumentException("attribute set length mismatch");
+            throw new IllegalArgumentException(
+                    "cannot modify the lookup attributes: the numbers of templates and of changes differ");
         }
         for (int i = 0; i < changes.forms.length; i++) {
             EntryRep template = Objects.requireNonNull(templates.forms[i], "a template is null");
             EntryRep change = changes.forms[i];
             if (change != null && !change.eclass.isAssignableFrom(template.eclass)) {
-                throw new IllegalArgumentException("attribute set type mismatch");
+                throw new IllegalArgumentException(
+                        "cannot modify the lookup attributes: the class of a change does not match the class of its template");
             }
         }
     }
@@ -208,7 +210,7 @@ public final class AttributeForms implements Serializable {
         if (forms == null
                 || Arrays.stream(forms)
                         .anyMatch(form -> form != null && (form.eclass == null || form.fields == null))) {
-            throw new InvalidObjectException("an attribute has no class or no fields");
+            throw new InvalidObjectException("a lookup attribute is malformed: it has no class or no fields");
         }
     }
 }

@@ -3,14 +3,25 @@ package com.sun.jini.reggie;
 import com.sun.jini.reliableLog.ReliableLog;
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.rmi.NoSuchObjectException;
 import java.rmi.RemoteException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import net.jini.config.Configuration;
 import net.jini.core.entry.Entry;
+import net.jini.core.lease.UnknownLeaseException;
+import net.jini.core.lookup.ServiceID;
 import net.jini.core.lookup.ServiceRegistrar;
+import net.jini.core.lookup.ServiceRegistration;
+import net.jini.core.lookup.ServiceTemplate;
+import net.jini.id.Uuid;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs Reggie, River's lookup service, from a {@link Configuration} object instead of a file, with or without
@@ -25,6 +36,7 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
     private final CountDownLatch ended;
     private final Administered administered;
     private final AtomicBoolean ending = new AtomicBoolean();
+    private volatile @Nullable RegistrationPolicy policy;
 
     /** Receives the actions of administrators on the registrar. The callbacks must not wait for the registrar. */
     public interface Administered {
@@ -44,7 +56,11 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
     }
 
     private EmbeddedRegistrar(
-            Configuration configuration, boolean persistent, CountDownLatch ended, Administered administered)
+            Configuration configuration,
+            boolean persistent,
+            CountDownLatch ended,
+            Administered administered,
+            RegistrationPolicy policy)
             throws Exception {
         super(configuration, persistent, service -> {
             ended.countDown();
@@ -52,6 +68,7 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
         });
         this.ended = ended;
         this.administered = administered;
+        this.policy = policy;
     }
 
     /**
@@ -61,10 +78,11 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
      *     configuration
      * @throws IOException if Reggie cannot listen or cannot read its data
      */
-    public static EmbeddedRegistrar start(Configuration configuration, boolean persistent, Administered administered)
+    public static EmbeddedRegistrar start(
+            Configuration configuration, boolean persistent, Administered administered, RegistrationPolicy policy)
             throws IOException {
         try {
-            return new EmbeddedRegistrar(configuration, persistent, new CountDownLatch(1), administered);
+            return new EmbeddedRegistrar(configuration, persistent, new CountDownLatch(1), administered, policy);
         } catch (IOException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
@@ -81,6 +99,99 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
     public void describe(Entry template, Entry attribute) throws RemoteException {
         super.modifyLookupAttributes(new Entry[] {template}, new Entry[] {null});
         super.addLookupAttributes(new Entry[] {attribute});
+    }
+
+    @Override
+    public ServiceRegistration register(Item item, long leaseMillis) throws NoSuchObjectException {
+        RegistrationPolicy rules = policy();
+        synchronized (rules) {
+            try {
+                MarshalledItem admitted = rules.admit(new MarshalledItem(item), replacedBy(item), this::isRegistered);
+                ServiceRegistration registration = super.register(admitted.item(), leaseMillis);
+                rules.registered(registration.getServiceID());
+                return registration;
+            } catch (NoSuchObjectException e) {
+                throw e;
+            } catch (RemoteException e) {
+                throw new IllegalArgumentException(
+                        "the tracker cannot read the service item to check the registration", e);
+            }
+        }
+    }
+
+    /** Returns the items that Reggie would replace: the one with the same ID or, without an ID, the same proxy. */
+    private List<MarshalledItem> replacedBy(Item item) throws RemoteException {
+        return items(item.serviceID).stream()
+                .filter(other -> item.serviceID != null || other.item().service.equals(item.service))
+                .toList();
+    }
+
+    /** Returns the item with the given ID, or all items if the ID is null. */
+    private List<MarshalledItem> items(@Nullable ServiceID id) throws RemoteException {
+        List<?> found = lookup(new Template(new ServiceTemplate(id, null, null)), Integer.MAX_VALUE).items;
+        return found.stream().map(item -> new MarshalledItem((Item) item)).toList();
+    }
+
+    private boolean isRegistered(ServiceID id) {
+        try {
+            return !items(id).isEmpty();
+        } catch (RemoteException e) {
+            return false; // the lookup service has stopped
+        }
+    }
+
+    @Override
+    public void addAttributes(ServiceID id, Uuid lease, EntryRep[] added)
+            throws NoSuchObjectException, UnknownLeaseException {
+        synchronized (policy()) {
+            checkChange(id, before -> before.with(forms(added)));
+            super.addAttributes(id, lease, added);
+        }
+    }
+
+    @Override
+    public void modifyAttributes(ServiceID id, Uuid lease, EntryRep[] templates, EntryRep[] changes)
+            throws NoSuchObjectException, UnknownLeaseException {
+        synchronized (policy()) {
+            checkChange(id, before -> before.modified(forms(templates), forms(changes)));
+            super.modifyAttributes(id, lease, templates, changes);
+        }
+    }
+
+    @Override
+    public void setAttributes(ServiceID id, Uuid lease, EntryRep[] attributes)
+            throws NoSuchObjectException, UnknownLeaseException {
+        synchronized (policy()) {
+            checkChange(id, before -> forms(attributes));
+            super.setAttributes(id, lease, attributes);
+        }
+    }
+
+    private static AttributeForms forms(EntryRep @Nullable [] attributes) {
+        return attributes == null ? AttributeForms.NONE : AttributeForms.of(Arrays.stream(attributes));
+    }
+
+    private void checkChange(ServiceID id, UnaryOperator<AttributeForms> change) throws NoSuchObjectException {
+        try {
+            for (MarshalledItem item : items(Objects.requireNonNull(id))) {
+                policy().checkChange(item.withAttributes(change.apply(item.attributes())));
+            }
+        } catch (NoSuchObjectException e) {
+            throw e;
+        } catch (RemoteException e) {
+            throw new IllegalArgumentException("the tracker cannot read the lookup attributes to check the change", e);
+        }
+    }
+
+    /** Returns the policy. Reggie accepts calls from its own constructor on, before this class has set its fields. */
+    private RegistrationPolicy policy() throws NoSuchObjectException {
+        getLocator(); // waits until Reggie has started, and fails if it cannot
+        RegistrationPolicy present = policy;
+        while (present == null) {
+            Thread.onSpinWait();
+            present = policy;
+        }
+        return present;
     }
 
     @Override

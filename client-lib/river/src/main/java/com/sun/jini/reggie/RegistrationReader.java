@@ -47,7 +47,7 @@ public final class RegistrationReader {
         return found;
     }
 
-    private static Map<String, String> texts(EntryRep attribute, Class<?> type) {
+    static Map<String, String> texts(EntryRep attribute, Class<?> type) {
         ClassMapper.EntryField[] fields = ClassMapper.getFields(type);
         Map<String, String> texts = new HashMap<>();
         for (int i = 0; i < Math.min(fields.length, attribute.fields.length); i++) {

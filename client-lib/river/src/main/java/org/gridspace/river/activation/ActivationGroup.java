@@ -8,11 +8,11 @@ public abstract class ActivationGroup {
 
     /** Always throws, because there is no activation system. */
     public static ActivationSystem getSystem() throws ActivationException {
-        throw new ActivationException("activation is not available");
+        throw new ActivationException("RMI activation is not supported by Gridspace");
     }
 
     /** Always throws, because no object is ever active. */
     public static boolean inactiveObject(ActivationID id) throws ActivationException, RemoteException {
-        throw new UnknownObjectException("activation is not available");
+        throw new UnknownObjectException("RMI activation is not supported by Gridspace");
     }
 }

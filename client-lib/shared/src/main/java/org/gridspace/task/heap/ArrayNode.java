@@ -6,9 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local state of a shared array. Accesses to array elements are not intercepted. An array that the program may
- * reference is therefore compared with its last known contents when changes are published, and refreshed when the
- * changes of other processes must become visible. Guarded by the heap lock.
+ * This process's bookkeeping for one array that is shared between processes. Accesses to array elements are not
+ * intercepted. An array that the program may reference is therefore compared with its last known contents when changes
+ * are published, and refreshed when the changes of other processes must become visible. Guarded by the heap lock.
  */
 final class ArrayNode extends Node {
     /** The array's class name, as returned by {@link Class#getName}. */

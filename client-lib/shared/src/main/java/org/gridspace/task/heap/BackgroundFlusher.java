@@ -7,8 +7,9 @@ import org.gridspace.common.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes, on a background thread, the writes that threads have made outside monitors and have not published
- * themselves, such as setting a flag. The thread is parked while there are no such writes. Thread-safe.
+ * Publishes pending changes of shared objects on a background thread. These are changes that a thread made outside any
+ * monitor and has not published itself, such as setting a flag. The background thread is parked while there are no such
+ * changes. Thread-safe.
  */
 final class BackgroundFlusher implements Runnable {
     private static final Backoff DELAY_NANOS =

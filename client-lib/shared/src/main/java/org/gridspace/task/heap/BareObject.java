@@ -1,8 +1,8 @@
 package org.gridspace.task.heap;
 
 /**
- * A shared object without fields that replaces {@code new Object()} in woven code. It has the same identity in all
- * processes, so programs can use it as a lock or compare it.
+ * A shared object without fields that replaces {@code new Object()} when Gridspace rewrites (weaves) a program's
+ * bytecode. It has the same identity in all processes, so programs can use it as a lock or compare it.
  */
 public final class BareObject extends HeapObject implements Woven {
     private static final long serialVersionUID = 1L;

@@ -6,8 +6,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shared object with a value, a number and a monitor, for use by code that is not woven. The grid's synchronizers are
- * built from cells. A thread may read or write the fields only while it holds the monitor.
+ * A shared object with a value, a number and a monitor, for use by code whose bytecode Gridspace has not rewritten
+ * (woven). The grid's synchronizers are built from cells. A thread may read or write the fields only while it holds the
+ * monitor.
  *
  * <p>In addition, each process may have a <em>claim</em> on the cell: a number that the space removes when the
  * process's session ends. Thread-safe.

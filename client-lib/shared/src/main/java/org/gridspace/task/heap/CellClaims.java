@@ -99,7 +99,8 @@ final class CellClaims {
     static ObjectNode node(Cell cell) {
         ObjectNode node = cell.node;
         if (node == null) {
-            throw new IllegalStateException("a cell must be shared before it can be claimed");
+            throw new IllegalStateException(
+                    "internal error: a grid lock or semaphore is acquired before it has been stored in the space");
         }
         return node;
     }

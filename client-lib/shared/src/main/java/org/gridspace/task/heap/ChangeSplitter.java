@@ -10,10 +10,10 @@ import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapReference;
 
 /**
- * Splits a set of heap changes that is too large for one step into several steps. The steps first create all new nodes,
- * then fill them, and then modify existing nodes, with the smallest changes last. Other processes therefore never see
- * an incomplete new node. In the meantime, a temporary scaffold object keeps the new arrays alive. Confined to one
- * thread.
+ * Splits a set of heap changes that is too large for one request (a heap step) into several steps. The steps first
+ * create all new nodes, then fill them, and then modify existing nodes, with the smallest changes last. Other processes
+ * therefore never see an incomplete new node. In the meantime, a temporary object refers to the new arrays so that they
+ * are not garbage collected. Confined to one thread.
  */
 final class ChangeSplitter {
     private static final long MAX_BYTES = HeapLimits.STEP_BYTES;

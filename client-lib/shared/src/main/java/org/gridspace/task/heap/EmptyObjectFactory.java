@@ -18,7 +18,9 @@ public final class EmptyObjectFactory {
      */
     public static HeapObject make(Class<?> type) {
         if (!HeapObject.class.isAssignableFrom(type) || !Woven.class.isAssignableFrom(type)) {
-            throw new IllegalArgumentException("not a woven shared class: ".concat(type.getName()));
+            throw new IllegalArgumentException(
+                    "cannot create a shared object, because its class was not woven (prepared for sharing): "
+                            .concat(type.getName()));
         }
         try {
             Constructor<?> hollow = type.getDeclaredConstructor(Hollow.class);

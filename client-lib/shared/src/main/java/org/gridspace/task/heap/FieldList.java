@@ -1,9 +1,9 @@
 package org.gridspace.task.heap;
 
 import java.util.List;
-import org.gridspace.vocabulary.heap.SharedType;
+import org.gridspace.vocabulary.heap.SharedClassDescriptor;
 
-/** The shared fields of a class, in the order in which weaving numbers them. Immutable. */
+/** The shared fields of a class, in the order in which the bytecode rewriter (weaver) numbers them. Immutable. */
 final class FieldList {
     private static final ClassValue<FieldList[]> LISTS = new ClassValue<>() {
         @Override
@@ -17,7 +17,7 @@ final class FieldList {
 
     private FieldList(String className, List<String> lines) {
         this.lines = lines;
-        type = SharedType.of(className, lines);
+        type = SharedClassDescriptor.of(className, lines);
     }
 
     /** Returns the field list of an object's class. */
@@ -46,7 +46,7 @@ final class FieldList {
      */
     void requireSameFields(String remoteType) {
         if (!remoteType.equals(type)) {
-            throw new IllegalArgumentException("the shared class " + SharedType.className(type)
+            throw new IllegalArgumentException("the shared class " + SharedClassDescriptor.className(type)
                     + " has different fields in the program that shared the object; run all programs"
                     + " with the same version of the class, or use a different name");
         }

@@ -15,8 +15,8 @@ import org.gridspace.vocabulary.heap.HeapStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports to the space which nodes of a heap this process still references, so that the space can garbage collect the
- * others. See {@code docs/internals/garbage-collection.md} for the design. Thread-safe.
+ * Reports to the space which shared objects and arrays (nodes) this process still references, so that the space can
+ * garbage collect unreferenced nodes. See {@code docs/internals/garbage-collection.md} for the design. Thread-safe.
  */
 final class GcRootReporter {
     /** Maximum number of nodes reported in one step. */

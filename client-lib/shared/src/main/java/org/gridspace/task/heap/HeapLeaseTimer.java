@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.common.DaemonThreads;
 
 /**
- * Schedules the lease renewals of all heaps that this process uses. Its single thread runs only while renewals are
- * scheduled. Thread-safe.
+ * Schedules the lease renewals of all heaps of shared objects that this process uses. Its single thread runs only while
+ * renewals are scheduled. Thread-safe.
  */
 final class HeapLeaseTimer {
     private static final ScheduledThreadPoolExecutor TIMER = timer();

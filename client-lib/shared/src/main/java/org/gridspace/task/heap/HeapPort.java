@@ -1,5 +1,6 @@
 package org.gridspace.task.heap;
 
+import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
@@ -38,7 +39,16 @@ public interface HeapPort {
     byte[] write(Object value);
 
     /**
-     * Deserializes a value that {@link #write} produced in any process.
+     * Converts a serialized value into the form that is stored, for example by authenticating it. Unlike the result of
+     * {@link #write}, this form may differ each time.
+     *
+     * @param serialized the result of {@link #write} for the value
+     * @throws IllegalArgumentException if the value cannot be serialized
+     */
+    byte[] seal(HeapId heap, byte[] serialized, Object value);
+
+    /**
+     * Deserializes a value that {@link #seal} produced in any process.
      *
      * @throws IllegalArgumentException if the value cannot be read in this process
      */

@@ -18,8 +18,8 @@ import org.gridspace.vocabulary.heap.HeapStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the local copy of a heap in sync with the space. It receives the changes of other processes, returns cached
- * monitors that they request, and responds to garbage collections.
+ * Keeps the local copy of a heap of shared objects in sync with the space. It receives the changes of other processes,
+ * gives up the cached monitors that those processes request, and responds to garbage collections.
  *
  * <p>A background thread is started only if the program can read shared data without contacting the space, or enters
  * monitors repeatedly. Otherwise this class only renews the heap's lease periodically. Thread-safe.

@@ -1,7 +1,8 @@
 package org.gridspace.task.heap;
 
 /**
- * Marker parameter type that distinguishes the empty constructor added by weaving from the program's own constructors.
+ * The parameter type of the empty constructor that bytecode rewriting (weaving) adds to a shared class. It keeps that
+ * constructor's signature distinct from those of the program's own constructors.
  */
 public final class Hollow {
     static final Hollow OBJECT = new Hollow();

@@ -10,7 +10,9 @@ import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.HeapStretch;
 
-/** Reads heap nodes that are too large for a single reply, one segment at a time. Stateless. */
+/**
+ * Reads shared objects and arrays (heap nodes) that are too large for a single reply, one segment at a time. Stateless.
+ */
 final class LargeNodeReader {
     private LargeNodeReader() {}
 

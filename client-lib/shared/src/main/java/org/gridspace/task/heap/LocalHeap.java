@@ -16,8 +16,9 @@ import org.gridspace.vocabulary.heap.HeapStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This process's copy of a shared heap. It holds the objects that the program uses, as of one epoch, which only
- * increases. Thread-safe; {@code lock} is never held during a request to the space.
+ * This process's copy of a shared heap. It holds the objects that the program uses, in the state of one epoch (version
+ * number) of the heap. The epoch never decreases. Thread-safe; {@code lock} is never held during a request to the
+ * space.
  */
 final class LocalHeap {
     /** Maximum length of the arrays that are refreshed eagerly because a thread may be polling them. */
@@ -250,12 +251,12 @@ final class LocalHeap {
     }
 
     /** A thread's changes, ready to be sent, and the local epoch at which they were prepared. */
-    private record Prepared(PendingRelease release, long asked, List<HeapChange> changes) {}
+    private record Prepared(PendingHeapChanges release, long asked, List<HeapChange> changes) {}
 
     private Prepared prepare(ThreadHeapState state, UnpublishedNodes unpublished) {
         boolean isFirst = true;
         while (true) {
-            var release = new PendingRelease(this, unpublished);
+            var release = new PendingHeapChanges(this, unpublished);
             release.collect(state, nodeTable);
             monitorPublisher.enter(unpublished.nodes);
             if (isFirst && monitorPublisher.wereUsed(unpublished.nodes)) {
@@ -283,7 +284,7 @@ final class LocalHeap {
             int tries) {
         boolean mayRepeat = tries < MAX_ATTEMPTS;
         Prepared ready = prepare(state, unpublished);
-        PendingRelease release = ready.release;
+        PendingHeapChanges release = ready.release;
         List<HeapChange> changes = ready.changes;
         if (changes.isEmpty() && back.isEmpty() && signals.isEmpty()) {
             settle(() -> clearDirtyFields(state, release));
@@ -339,7 +340,7 @@ final class LocalHeap {
     }
 
     /** Cleans up after the space has rejected the changes or the outcome is unknown. */
-    private void fail(ThreadHeapState state, PendingRelease release, UnpublishedNodes unpublished) {
+    private void fail(ThreadHeapState state, PendingHeapChanges release, UnpublishedNodes unpublished) {
         boolean isInside = !state.heldMonitors().isEmpty();
         settle(() -> {
             if (isInside) {
@@ -384,7 +385,7 @@ final class LocalHeap {
     }
 
     /** Clears the published dirty marks and drops the state of terminated threads. Requires the lock. */
-    private void clearDirtyFields(ThreadHeapState state, PendingRelease release) {
+    private void clearDirtyFields(ThreadHeapState state, PendingHeapChanges release) {
         state.clearDirtyFields();
         threads.all().removeAll(release.ended());
     }
@@ -531,17 +532,9 @@ final class LocalHeap {
         return leaseMillis;
     }
 
-    @SuppressWarnings("checkstyle:IllegalCatch")
     byte[] write(Object value, UnpublishedNodes unpublished) {
         ProcessLocalTypes.check(value);
-        UnpublishedNodes before = unpublished.enter();
-        try {
-            return port.write(value);
-        } catch (Error e) { // thrown by the program's code; must not kill the calling thread
-            throw new IllegalArgumentException("cannot share a value: " + e, e);
-        } finally {
-            UnpublishedNodes.leave(before);
-        }
+        return unpublished.collect(() -> port.write(value));
     }
 
     @SuppressWarnings("checkstyle:IllegalCatch")

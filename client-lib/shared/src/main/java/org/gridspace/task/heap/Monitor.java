@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The distributed monitor of a shared object. While the object is not shared, the monitor is purely local. Once it is
  * shared, the space decides which thread gets the monitor, and each thread sends its own request.
  *
- * <p>A process caches the monitor until another process requests it. If local threads enter it repeatedly, the process
- * retains it slightly longer, so that the cost of a handover is spread over many entries. Thread-safe; {@link #localLock} is
- * never held during a request to the space.
+ * <p>A process caches the monitor until another process requests it. If local threads enter the monitor repeatedly, the
+ * process retains it slightly longer, so that the cost of a handover is spread over many acquisitions. Thread-safe;
+ * {@link #localLock} is never held during a request to the space.
  */
 final class Monitor {
     /** The time after a grant for which this process may retain the monitor while others are waiting. */

@@ -6,7 +6,7 @@ import org.gridspace.vocabulary.heap.HeapStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the local monitors of objects that are being published for the first time into distributed monitors.
+ * Converts the local monitor of an object into a distributed monitor when the object is shared for the first time.
  * Thread-safe.
  */
 final class MonitorPublisher {

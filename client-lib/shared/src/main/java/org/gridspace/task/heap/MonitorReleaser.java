@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.common.DaemonThreads;
 
 /**
- * Returns monitors to the space that this process has retained although other processes are waiting, once local threads
- * stop entering them. Thread-safe.
+ * Releases the monitors of shared objects that this process has kept although other processes are waiting for them. A
+ * monitor is returned to the space once local threads stop entering it. Thread-safe.
  */
 final class MonitorReleaser implements Runnable {
     private static final long IDLE_SECONDS = 10;

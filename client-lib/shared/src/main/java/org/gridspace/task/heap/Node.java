@@ -2,7 +2,7 @@ package org.gridspace.task.heap;
 
 import org.jspecify.annotations.Nullable;
 
-/** The local state of one node (an object or array) of a shared heap. Guarded by the heap lock. */
+/** This process's bookkeeping for one node (an object or array) of a shared heap. Guarded by the heap lock. */
 abstract class Node {
     final LocalHeap heap;
     final long number;

@@ -12,9 +12,9 @@ import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapStep;
 
 /**
- * Loads nodes from the space, together with all arrays that they refer to. This may take several requests, because a
- * reply has a size limit and may be superseded by a reply to another thread. Each instance serves one call and is
- * confined to its thread.
+ * Loads shared objects and arrays (nodes) from the space, together with all arrays that they refer to. This may take
+ * several requests, because a reply has a size limit and may be superseded by a reply to another thread. Each instance
+ * serves one call and is confined to its thread.
  */
 final class NodeLoader {
     /**

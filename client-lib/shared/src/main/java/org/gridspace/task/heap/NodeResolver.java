@@ -9,7 +9,7 @@ import org.gridspace.vocabulary.DualClockTime;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapStep;
-import org.gridspace.vocabulary.heap.SharedType;
+import org.gridspace.vocabulary.heap.SharedClassDescriptor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,7 +229,7 @@ final class NodeResolver {
         try {
             ObjectNode node = nodeTable.object(number);
             if (node == null) {
-                HeapObject object = heap.port().make(SharedType.className(type));
+                HeapObject object = heap.port().make(SharedClassDescriptor.className(type));
                 FieldList.of(object).requireSameFields(type);
                 node = new ObjectNode(heap, number, object);
                 node.published = true;

@@ -13,8 +13,8 @@ import org.gridspace.vocabulary.heap.HeapPart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of the heap nodes that this process has local copies of. A node stays in the table as long as the program
- * references its object or array. Guarded by the heap lock.
+ * The table of the shared objects and arrays (heap nodes) that this process has local copies of. A node stays in the
+ * table as long as the program references its object or array. Guarded by the heap lock.
  */
 final class NodeTable {
     /**

@@ -5,7 +5,10 @@ import java.util.TreeMap;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.jspecify.annotations.Nullable;
 
-/** The local state of a shared object. Guarded by the heap lock unless noted otherwise. */
+/**
+ * This process's bookkeeping for one object that is shared between processes. Guarded by the heap lock unless noted
+ * otherwise.
+ */
 final class ObjectNode extends Node {
     final HeapObject object;
     final FieldList fields;

@@ -4,9 +4,10 @@ import java.lang.invoke.VarHandle;
 import java.util.List;
 
 /**
- * The unpublished writes of a thread that holds no monitor, captured so that another thread can publish them. If the
- * writing thread enters a monitor in the meantime, the values read from its objects may reflect a half-finished
- * synchronized block and must not be published. Created under the heap lock.
+ * A snapshot of the changes that a thread has made to shared objects outside any monitor and has not yet sent to the
+ * space. Another thread uses the snapshot to publish these changes. If the writing thread enters a monitor in the
+ * meantime, the values read from its objects may reflect a half-finished synchronized block and must not be published.
+ * Created under the heap lock.
  */
 final class OtherThreadWrites {
     private final ThreadHeapState state;

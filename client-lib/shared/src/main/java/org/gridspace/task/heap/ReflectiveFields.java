@@ -9,8 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accesses the fields of an unwoven shared object by reflection, numbering them as weaving would. Reads and writes of
- * such fields are not intercepted, so the object may be used only inside {@link SharedHeap#within}. Immutable.
+ * Uses reflection to access the fields of a shared object whose class Gridspace has not rewritten (woven). The fields
+ * get the same numbers as in a woven class. Reads and writes of such fields are not intercepted, so the object may be
+ * used only inside {@link SharedHeap#within}. Immutable.
  */
 final class ReflectiveFields implements Woven {
     private static final ThreadLocal<Boolean> ALLOWED = ThreadLocal.withInitial(() -> false);

@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
  * kept in one table per process, because deserialization looks them up by ID. Thread-safe.
  */
 public final class SharedHeap implements AutoCloseable {
-    private static final Map<HeapId, LocalHeap> HEAPS = new ConcurrentHashMap<>();
+    private static final Map<Key, LocalHeap> HEAPS = new ConcurrentHashMap<>();
 
     private static final ThreadLocal<@Nullable LocalHeap> READING = new ThreadLocal<>();
 
     private final LocalHeap heap;
+
+    private record Key(HeapId id, Object member) {}
 
     /** An action that serializes a value. */
     @FunctionalInterface
@@ -30,14 +32,20 @@ public final class SharedHeap implements AutoCloseable {
     }
 
     /**
-     * Opens the heap with the given ID, or returns a handle to it if it is already open.
+     * Opens the heap with the given ID, or returns a handle to it if the same member has already opened it.
      *
      * @param port the connection to the space that stores the heap
+     * @param member identifies the member as which the port connects; different members never share a copy of a heap
      * @param leaseMillis how long the space keeps the heap after the last contact with this process, or 0 if other
      *     processes renew the lease
      */
+    public static SharedHeap open(HeapId id, HeapPort port, Object member, long leaseMillis) {
+        return new SharedHeap(HEAPS.computeIfAbsent(new Key(id, member), key -> new LocalHeap(id, port, leaseMillis)));
+    }
+
+    /** Opens a heap in a process that acts for only one member, such as a sandbox process. */
     public static SharedHeap open(HeapId id, HeapPort port, long leaseMillis) {
-        return new SharedHeap(HEAPS.computeIfAbsent(id, its -> new LocalHeap(its, port, leaseMillis)));
+        return open(id, port, "", leaseMillis);
     }
 
     /** Sets the heap whose values the calling thread is deserializing, and returns the previous one. */
@@ -56,9 +64,33 @@ public final class SharedHeap implements AutoCloseable {
         if (reading != null && reading.id().equals(id)) {
             return reading;
         }
-        LocalHeap heap = HEAPS.get(id);
+        LocalHeap heap = reading == null ? ofOnlyMember(id) : ofSameMember(id, reading);
         HeapPort port = heap == null ? TaskHeaps.port() : null;
         return port == null ? heap : open(id, port, 0).heap;
+    }
+
+    /** Returns the heap with the given ID that the member of another open heap has opened, or null. */
+    private static @Nullable LocalHeap ofSameMember(HeapId id, LocalHeap other) {
+        for (Map.Entry<Key, LocalHeap> open : HEAPS.entrySet()) {
+            if (open.getValue() == other) {
+                return HEAPS.get(new Key(id, open.getKey().member()));
+            }
+        }
+        return null;
+    }
+
+    /** Returns the open heap with the given ID, or null if no member or several members have opened it. */
+    private static @Nullable LocalHeap ofOnlyMember(HeapId id) {
+        LocalHeap found = null;
+        for (LocalHeap each : HEAPS.values()) {
+            if (each.id().equals(id)) {
+                if (found != null) {
+                    return null;
+                }
+                found = each;
+            }
+        }
+        return found;
     }
 
     /** Returns the only heap that this process uses, or null if it uses none or more than one. */
@@ -79,7 +111,8 @@ public final class SharedHeap implements AutoCloseable {
     static SharedHeap ofTask(HeapId job) {
         LocalHeap heap = known(job);
         if (heap == null) {
-            throw new IllegalStateException("no task is running in this process");
+            throw new IllegalStateException(
+                    "this operation on shared objects requires a running task, but no task is running in this process");
         }
         return new SharedHeap(heap);
     }
@@ -91,7 +124,7 @@ public final class SharedHeap implements AutoCloseable {
     @SuppressWarnings("checkstyle:IllegalCatch")
     static void endAll() {
         for (LocalHeap heap : HEAPS.values()) {
-            HEAPS.remove(heap.id(), heap);
+            HEAPS.values().remove(heap);
             try {
                 heap.end(false);
             } catch (RuntimeException e) {
@@ -180,7 +213,7 @@ public final class SharedHeap implements AutoCloseable {
 
     /** Stops watching the heap because its space is about to shut down. Any later request fails. */
     public void forget() {
-        HEAPS.remove(heap.id(), heap);
+        HEAPS.values().remove(heap);
         heap.watcher().end();
     }
 
@@ -215,7 +248,7 @@ public final class SharedHeap implements AutoCloseable {
      */
     @Override
     public void close() {
-        HEAPS.remove(heap.id(), heap);
+        HEAPS.values().remove(heap);
         heap.end(true);
     }
 }

@@ -20,9 +20,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The runtime methods that woven code calls to access the fields and monitors of shared objects. For internal use only.
- * Methods that accept any object behave like the standard Java operation if the object is not a shared object.
- * Thread-safe.
+ * The runtime methods through which a program accesses the fields and monitors of shared objects. Bytecode rewriting
+ * (weaving) inserts the calls to these methods. For internal use only. Methods that accept any object behave like the
+ * standard Java operation if the object is not a shared object. Thread-safe.
  */
 public final class SharedMemory {
     /**

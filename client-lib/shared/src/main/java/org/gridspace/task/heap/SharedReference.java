@@ -3,7 +3,7 @@ package org.gridspace.task.heap;
 import java.io.InvalidObjectException;
 import java.io.Serializable;
 import org.gridspace.vocabulary.heap.HeapId;
-import org.gridspace.vocabulary.heap.SharedType;
+import org.gridspace.vocabulary.heap.SharedClassDescriptor;
 
 /**
  * The serialized form of a shared object, which identifies its heap and node. Deserialization finds or creates the only
@@ -24,8 +24,8 @@ public record SharedReference(long heapHigh, long heapLow, long node, String typ
         LocalHeap heap = SharedHeap.known(new HeapId(heapHigh, heapLow));
         if (heap == null) {
             throw new InvalidObjectException(
-                    "the shared object belongs to a job that has ended or is unknown in this process: "
-                            + SharedType.className(type));
+                    "cannot resolve a reference to a shared object: its job has ended or is unknown in this process, or this process uses the object with the credentials of several grid members: "
+                            + SharedClassDescriptor.className(type));
         }
         try {
             HeapObject object = heap.resolver().object(node, type);

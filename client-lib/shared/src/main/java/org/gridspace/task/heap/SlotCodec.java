@@ -26,13 +26,18 @@ final class SlotCodec {
     private static final byte UTF16_TEXT = 5;
 
     private final LocalHeap heap;
+    private final SlotComparator comparator = new SlotComparator();
 
     SlotCodec(LocalHeap heap) {
         this.heap = heap;
     }
 
-    /** Encodes a value. Local shared objects and arrays that it refers to become shared. */
-    byte[] write(@Nullable Object value, UnpublishedNodes unpublished) {
+    /**
+     * Encodes a value. Local shared objects and arrays that it refers to become shared.
+     *
+     * @param known the slot's last known contents, which may be returned if the value is unchanged
+     */
+    byte[] write(@Nullable Object value, byte[] known, UnpublishedNodes unpublished) {
         if (value == null) {
             return NULL;
         } else if (value instanceof HeapObject object) {
@@ -44,24 +49,37 @@ final class SlotCodec {
             return HeapReference.toArray(heap.resolver().numberOfArray(value, unpublished));
         }
         byte[] box = box(value);
-        return box == null ? value(value, unpublished) : box;
+        return box == null ? value(value, known, unpublished) : box;
     }
 
     /**
      * Encodes a value by serialization. Objects in other heaps are pinned permanently, because the space follows
      * references only within one heap.
      */
-    private byte[] value(Object value, UnpublishedNodes unpublished) {
+    private byte[] value(Object value, byte[] known, UnpublishedNodes unpublished) {
         var mentions = new ReferencedSharedObjects();
         byte[] serialized = mentions.writing(() -> heap.write(value, unpublished));
+        if (comparator.holds(known, serialized)) {
+            return known; // this process may be unable to seal a value that it has only read
+        }
+        byte[] stored = unpublished.areSent()
+                ? mentions.writing(() -> unpublished.collect(() -> heap.port().seal(heap.id(), serialized, value)))
+                : serialized;
         Map<LocalHeap, List<ObjectNode>> byHeap = mentions.byHeap();
         List<ObjectNode> own = byHeap.getOrDefault(heap, List.of());
         byHeap.remove(heap);
         if (unpublished.areSent()) {
             byHeap.forEach((other, its) -> other.gcRoots().pin(HeapGcAction.Pinning.FOR_GOOD, its));
         }
-        return HeapReference.value(
-                serialized, own.stream().mapToLong(node -> node.number).toArray());
+        byte[] slot = HeapReference.value(
+                stored, own.stream().mapToLong(node -> node.number).toArray());
+        comparator.record(slot, serialized);
+        return slot;
+    }
+
+    /** Returns whether two slots that this codec has written or read hold the same value. */
+    boolean areSame(byte[] one, byte[] other) {
+        return comparator.areSame(one, other);
     }
 
     /** Returns true if the slot is certain to encode the given value. Does not run any of the program's code. */
@@ -168,10 +186,26 @@ final class SlotCodec {
             case BOX -> unbox((char) in.get(), in);
             case TEXT -> UTF_8.decode(in).toString();
             case UTF16_TEXT -> UTF_16BE.decode(in).toString();
-            case HeapReference.VALUE ->
-                new ReferencedSharedObjects().reading(() -> heap.read(HeapReference.serialized(slot)));
+            case HeapReference.VALUE -> readValue(slot);
             default -> throw new IllegalArgumentException("unknown type tag in a shared value: " + slot[0]);
         };
+    }
+
+    /** Deserializes a value, and records its state before the program can modify it. */
+    private @Nullable Object readValue(byte[] slot) {
+        Object value = new ReferencedSharedObjects().reading(() -> heap.read(HeapReference.serialized(slot)));
+        if (value == null) {
+            return null;
+        }
+        try {
+            comparator.record(
+                    slot,
+                    new ReferencedSharedObjects()
+                            .writing(() -> heap.write(value, UnpublishedNodes.forComparison(heap))));
+        } catch (IllegalArgumentException | UnpublishedNodes.UnpublishedNodeException e) {
+            return value; // the value can still be read; a release that includes it reports the failure
+        }
+        return value;
     }
 
     private static Object unbox(char type, ByteBuffer in) {

@@ -2,13 +2,14 @@ package org.gridspace.task.heap;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the objects and arrays that a thread is about to share for the first time. They are discovered while other
- * values are serialized, and must then be serialized themselves. Only one thread per process and heap may have
- * unpublished nodes at a time, so that no step refers to a node that the space does not have yet. Confined to that
- * thread.
+ * values are serialized, and must then be serialized themselves. Only one thread per process and heap may have such
+ * unpublished objects at a time, so that no request refers to an object that the space does not have yet. Confined to
+ * that thread.
  */
 final class UnpublishedNodes implements AutoCloseable {
     private static final ThreadLocal<@Nullable UnpublishedNodes> CURRENT = new ThreadLocal<>();
@@ -55,6 +56,19 @@ final class UnpublishedNodes implements AutoCloseable {
     /** Returns the instance of the calling thread, or null if the thread is not serializing data for a heap. */
     static @Nullable UnpublishedNodes current() {
         return CURRENT.get();
+    }
+
+    /** Serializes a value, and collects the objects and arrays that it shares for the first time. */
+    @SuppressWarnings("checkstyle:IllegalCatch")
+    byte[] collect(Supplier<byte[]> serialization) {
+        UnpublishedNodes before = enter();
+        try {
+            return serialization.get();
+        } catch (Error e) { // thrown by the program's code; must not kill the calling thread
+            throw new IllegalArgumentException("cannot share a value: " + e, e);
+        } finally {
+            leave(before);
+        }
     }
 
     /** Makes this the calling thread's current instance, and returns the previous one. */

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that a shared class and all its superclasses are woven, and caches the first one that is not. The fields of an
- * unwoven class would not be shared between processes. Thread-safe.
+ * Checks that Gridspace has rewritten (woven) the bytecode of a shared class and of all its superclasses, and caches
+ * the first class that is not woven. The fields of an unwoven class would not be shared between processes. Thread-safe.
  */
 final class UnwovenClassCheck extends ClassValue<Optional<Class<?>>> {
     private static final UnwovenClassCheck INSTANCE = new UnwovenClassCheck();

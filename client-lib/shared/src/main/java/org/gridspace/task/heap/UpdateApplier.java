@@ -270,13 +270,7 @@ final class UpdateApplier {
         } else if (heap.threads().isWriteThrough(node, field)) {
             return true;
         }
-        try {
-            Object value = node.object.fields().sharedField(field);
-            return !Arrays.equals(
-                    heap.slotCodec().write(value, UnpublishedNodes.forComparison(heap)), node.known[field]);
-        } catch (UnpublishedNodes.UnpublishedNodeException e) {
-            return true;
-        }
+        return differs(node.object.fields().sharedField(field), node.known[field]);
     }
 
     private boolean isChangedHere(ArrayNode node, int at, @Nullable Object element) {
@@ -285,9 +279,13 @@ final class UpdateApplier {
         } else if (SlotCodec.hasFixedEncoding(element)) {
             return true;
         }
+        return differs(element, node.known[at]);
+    }
+
+    private boolean differs(@Nullable Object value, byte[] slot) {
+        SlotCodec codec = heap.slotCodec();
         try {
-            return !Arrays.equals(
-                    heap.slotCodec().write(element, UnpublishedNodes.forComparison(heap)), node.known[at]);
+            return !codec.areSame(codec.write(value, slot, UnpublishedNodes.forComparison(heap)), slot);
         } catch (UnpublishedNodes.UnpublishedNodeException e) {
             return true;
         }

@@ -3,9 +3,9 @@ package org.gridspace.task.heap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interface that weaving adds to each shared class to give access to its fields by number. Superclass fields come
- * first, and the fields of each class are in class file order. Static and transient fields are omitted. These methods
- * bypass {@link SharedMemory}.
+ * The interface that bytecode rewriting (weaving) adds to each shared class to give access to the class's fields by
+ * number. Superclass fields come first, and the fields of each class are in class file order. Static and transient
+ * fields are omitted. These methods bypass {@link SharedMemory}.
  *
  * <p>No method is abstract, because compilers do not see the methods that weaving adds and would require subclasses to
  * implement them.

@@ -6,9 +6,10 @@ import org.gridspace.task.heap.Cell;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One bucket of a {@link GridMap}: a cell that stores a list of alternating keys and values. When a bucket grows too
- * large, its mappings are split among child cells, and the cell permanently becomes an inner node of a hash trie.
- * Lookups can therefore traverse inner nodes without entering their monitors. A list of odd size marks an inner node.
+ * One bucket of a {@link GridMap}: a small shared object ({@link Cell}) that stores a list of alternating keys and
+ * values. When a bucket grows too large, its mappings are split among child cells, and the cell permanently becomes an
+ * inner node of a hash trie. Lookups can therefore traverse inner nodes without entering their monitors. A list of odd
+ * size marks an inner node.
  *
  * <p>Each instance serves one operation of a thread that holds the cell's monitor.
  */
@@ -135,7 +136,7 @@ final class Bucket {
         try {
             return type.getMethod("hashCode").getDeclaringClass() == Object.class;
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("hashCode method not found", e);
+            throw new IllegalStateException("internal error: cannot find the hashCode method of a map key's class", e);
         }
     }
 }

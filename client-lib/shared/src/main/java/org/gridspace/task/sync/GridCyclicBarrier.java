@@ -91,7 +91,8 @@ public final class GridCyclicBarrier implements Serializable {
         try {
             return await(WaitDeadline.withoutInterruptCheck(Long.MAX_VALUE));
         } catch (TimeoutException e) {
-            throw new IllegalStateException("a wait without a timeout timed out", e);
+            throw new IllegalStateException(
+                    "internal error: a wait at the barrier timed out although it has no timeout", e);
         }
     }
 

@@ -284,7 +284,7 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
 
     private long groupOf(Condition condition) {
         if (!(condition instanceof WriteCondition its) || its.lock().cell != cell) {
-            throw new IllegalArgumentException("not a condition of this lock");
+            throw new IllegalArgumentException("the condition was not created by this lock");
         }
         requireWriting();
         return its.group();
@@ -323,7 +323,8 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
             try {
                 lock(WaitDeadline.uninterruptible());
             } catch (InterruptedException e) {
-                throw new IllegalStateException("an uninterruptible wait was interrupted", e);
+                throw new IllegalStateException(
+                        "internal error: an uninterruptible wait for the lock was interrupted", e);
             }
         }
 
@@ -363,7 +364,7 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
          */
         @Override
         public Condition newCondition() {
-            throw new UnsupportedOperationException("read locks have no conditions");
+            throw new UnsupportedOperationException("read locks have no conditions; use writeLock().newCondition()");
         }
 
         @Override
@@ -388,7 +389,8 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
             try {
                 lock(WaitDeadline.uninterruptible());
             } catch (InterruptedException e) {
-                throw new IllegalStateException("an uninterruptible wait was interrupted", e);
+                throw new IllegalStateException(
+                        "internal error: an uninterruptible wait for the lock was interrupted", e);
             }
         }
 

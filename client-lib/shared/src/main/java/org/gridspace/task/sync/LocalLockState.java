@@ -9,8 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The process-local state of a distributed lock or semaphore: what the local threads hold and which of them are
- * waiting. Guarded by the cell's monitor unless noted otherwise.
+ * The process-local state of a distributed lock or semaphore: which locks or permits the local threads hold, and which
+ * threads are waiting. Guarded by the monitor of the shared object behind the lock or semaphore, unless noted
+ * otherwise.
  */
 final class LocalLockState {
     private static final int HELD_BITS = 32;

@@ -6,12 +6,12 @@ import org.gridspace.task.heap.Cell;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring buffer that stores the elements of a {@link GridQueue}. Each element has its own cell. The cells are grouped
- * into segments, which form a ring so that emptied segments are reused. The ring grows when the last segment reaches
- * the first.
+ * The ring buffer that stores the elements of a {@link GridQueue}. Each element has its own small shared object
+ * ({@link Cell}). The cells are grouped into segments, which form a ring so that emptied segments are reused. The ring
+ * grows when the last segment reaches the first.
  *
- * <p>The value of the queue's cell holds the first segment, the last segment and the capacity. Its number holds the
- * remaining state. Each instance serves one operation of a thread that holds the queue's monitor.
+ * <p>The queue's own cell stores the first segment, the last segment and the capacity in its value field, and the
+ * remaining state in its number field. Each instance serves one operation of a thread that holds the queue's monitor.
  */
 final class QueueRingBuffer {
     private static final int LENGTH = 16;
@@ -54,7 +54,7 @@ final class QueueRingBuffer {
                 || !(list.get(0) instanceof Cell head)
                 || !(list.get(1) instanceof Cell tail)
                 || !(list.get(2) instanceof Integer most)) {
-            throw new IllegalStateException("the cell does not contain a queue");
+            throw new IllegalStateException("the shared state stored for this queue is not that of a queue");
         }
         first = head;
         last = tail;

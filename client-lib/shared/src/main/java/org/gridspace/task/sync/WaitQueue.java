@@ -8,12 +8,14 @@ import org.gridspace.task.heap.HeapFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A distributed FIFO queue of the threads that are waiting for a lock or for permits. The cell's value stores the queue
- * entries. Each process's claim on the cell records how much it holds and how many of its threads are waiting, so both
- * are released when the process exits.
+ * A distributed FIFO queue of the threads that are waiting for a lock or for permits. A shared {@link Cell} stores the
+ * queue entries. Each process has a claim on the cell, which is a number that the space removes when the process exits.
+ * The claim records the locks or permits that the process holds and the number of its waiting threads, so an exited
+ * process neither holds nor waits for anything.
  *
- * <p>A thread is woken when it can proceed. A thread that is woken in place of another one forwards the signal. Methods
- * that do not enter the cell's monitor themselves, as {@link #acquire} does, require the caller to hold it.
+ * <p>A thread is woken when it can proceed. A thread that is woken in place of another one forwards the signal. Some
+ * methods, such as {@link #acquire}, enter the cell's monitor themselves. The others require the caller to hold the
+ * monitor.
  */
 final class WaitQueue {
     /**

@@ -8,8 +8,8 @@ import org.gridspace.task.sync.LocalLockState.Hold;
 import org.gridspace.task.sync.WaitQueue.Place;
 
 /**
- * A condition of the write lock of a {@link GridReadWriteLock}. Waiting threads form a separate group in the lock's
- * queue, and a signal moves them to the group that is waiting for the lock. Thread-safe.
+ * A {@code Condition} of the write lock of a {@link GridReadWriteLock}. Waiting threads form a separate group in the
+ * lock's queue, and a signal moves them to the group that is waiting for the lock. Thread-safe.
  *
  * @param group the number of the condition, which is the same in all processes
  */

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Writes a stream of items in blocks of about 64 KiB. Each block consists of the kind of its items, its length, and
- * whole items. Kinds appear in ascending order, and an empty block of kind 0 ends the stream. Block boundaries depend
- * only on the items. Confined to one thread.
+ * Writes a stream of items in blocks of about 64 KiB. Each block consists of a number that identifies the kind of its
+ * items, the block's length, and the items. An item is never split across blocks. Kinds appear in ascending order, and
+ * an empty block of kind 0 ends the stream. Block boundaries depend only on the items. Confined to one thread.
  */
 public final class BlockWriter {
     /** The kind of the block that ends the stream. */

@@ -5,6 +5,6 @@ package org.gridspace.server.engine;
  *
  * @param entry the last entry ID
  * @param waiting the last ID of a blocked request
- * @param transaction the last ID of a session's transaction
+ * @param transaction the last ID of a transaction that a session started
  */
 public record IdCounters(long entry, long waiting, long transaction) {}

@@ -5,7 +5,6 @@ import static org.gridspace.server.engine.entries.RequestValidator.refused;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
-import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
@@ -160,12 +159,6 @@ public final class SpaceEngine {
     /** Returns the text of the space's access rules, or an empty string if none were set. */
     public String access() {
         return state.access();
-    }
-
-    /** Returns the entry type with the given ID, or null if there is none. */
-    public @Nullable EntryType type(int number) {
-        var node = state.types().node(number);
-        return node == null ? null : node.type();
     }
 
     /** Returns the number of sessions. */

@@ -23,8 +23,9 @@ import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
 
 /**
- * Reports how much a space stores and whether a request would add to it. Admission control uses this read-only view to
- * decide, before a request is logged, whether the space has capacity for it.
+ * Reports how much data a space stores and whether a request would increase that amount. Admission control uses this
+ * read-only view to decide, before a request is appended to the command log, whether the space has capacity for the
+ * request.
  */
 public final class SpaceUsage {
     private final EntryStore store;

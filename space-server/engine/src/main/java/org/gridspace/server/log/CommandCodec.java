@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * below feature level 3, use a {@link LoggedCommandFormat} for their kind. {@code docs/internals/formats/storage-format.md} describes the format.
  *
  * <p>The encoding is canonical: a command always has the same bytes, and they decode to the same command. The meaning
- * of stored bytes never changes. A kind whose content changes gets a new number, and an unknown number is rejected
- * rather than skipped. Stateless and thread-safe.
+ * of stored bytes never changes. If the content of a kind of command has to change, the new form gets a new kind
+ * number. An unknown number is rejected rather than skipped. Stateless and thread-safe.
  */
 public final class CommandCodec {
     /** The format version, which is the first byte of each command. */

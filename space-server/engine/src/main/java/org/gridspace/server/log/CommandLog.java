@@ -14,12 +14,13 @@ import org.gridspace.server.engine.command.Outcome;
 
 /**
  * Determines the order in which commands are applied on every replica of a space. The submitter gives each command a
- * timestamp in space time. The log applies the command to one {@link Replica} and reports the outcome to the submitter.
- * All methods and callbacks run on the space's single thread.
+ * timestamp from the space's clock. The log applies the command to one {@link Replica} and reports the outcome to the
+ * submitter. All methods and callbacks run on the space's single thread.
  *
  * <p>Commands are applied in the order of submission. If a command has not been applied when the log calls
- * {@link Replica#follows}, its fate is unknown: it is either applied later, before any command submitted afterwards, or
- * never. Its receiver is not called, and only the receipts in the engine's sessions show which happened.
+ * {@link Replica#follows}, its fate is unknown: the command may never be applied, or may be applied later, before any
+ * command submitted afterwards. The submitter gets no outcome. Only the outcomes that the engine's sessions store
+ * (receipts) show whether the command was applied.
  */
 public interface CommandLog extends AutoCloseable {
     /** The state machine that the log drives. Its methods must not throw unchecked exceptions. */
@@ -43,7 +44,7 @@ public interface CommandLog extends AutoCloseable {
          */
         default void adopt(SpaceEngine restored) {
             throw new UnsupportedOperationException(
-                    "this replica cannot adopt an engine because its state is not a SpaceEngine");
+                    "cannot load restored data into this replica, because its state machine is not a SpaceEngine");
         }
 
         /**

@@ -15,8 +15,8 @@ import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.HeapRequest;
 
 /**
- * Defines the log formats of requests for shared objects at feature level 2. At that level, heap steps do not identify
- * a reference holder.
+ * Defines the log formats of requests for shared objects at feature level 2. At that level, these requests do not
+ * identify the client process for garbage collection.
  */
 final class HeapCommandFormats {
     private static final int MADE = 0;

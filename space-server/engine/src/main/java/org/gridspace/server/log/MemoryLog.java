@@ -30,7 +30,8 @@ public final class MemoryLog implements CommandLog {
             return;
         }
         if (applying) {
-            throw new IllegalStateException("a command was submitted while another one is being applied");
+            throw new IllegalStateException(
+                    "internal error: a command was submitted to the space's log while another one is being applied");
         }
         applying = true;
         try {

@@ -10,7 +10,7 @@ import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.WireLimits;
 
-/** Log formats of the commands for sessions, entry types, time, terms, feature levels and access rules. */
+/** Log formats of the commands for sessions, entry types, time, leader terms, feature levels and access rules. */
 final class ServiceCommandFormats {
     static final List<LoggedCommandFormat> ALL = List.of(
             LoggedCommandFormat.of(

@@ -5,7 +5,9 @@ import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.vocabulary.Refusal;
 
-/** Log formats of the commands that report on remote transaction managers and participants. */
+/**
+ * Log formats of the commands that carry messages and call results from remote transaction managers and participants.
+ */
 final class TwoPhaseCommitFormats {
     static final List<LoggedCommandFormat> ALL = List.of(
             LoggedCommandFormat.of(

@@ -14,7 +14,7 @@ import org.gridspace.wire.WireWriter;
 /**
  * The log format that stores a session's request as the session number followed by the request's wire message. A
  * message has only one valid encoding, so the stored bytes are the client's bytes. This format covers all operations,
- * so a new operation needs no format of its own. Stateless.
+ * such as write and take, so a new kind of operation needs no format of its own. Stateless.
  */
 final class WireRequestFormat {
     /** The command kind of this format. */

@@ -17,7 +17,7 @@ import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.CollidingHash;
 import org.gridspace.server.engine.entries.FieldHash;
-import org.gridspace.testkit.TestTier;
+import org.gridspace.testkit.RandomizedTestRuns;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EngineImageModelTest {
     private static final long FIRST_SEED = Long.getLong("gridspace.model.seed", 20_260_101L);
     private static final int STEPS = Integer.getInteger("gridspace.image.steps", 4_000);
-    private static final int RUNS = TestTier.runs(8); // per block
+    private static final int RUNS = RandomizedTestRuns.runs(8); // per block
     private static final EngineLimits TIGHT = new EngineLimits(50, 3, 5, 6, 4, 3, 1_300, 12, 400, 4, 300, 3, 300);
 
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {

@@ -18,7 +18,7 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.entries.CollidingHash;
 import org.gridspace.server.engine.entries.FieldHash;
-import org.gridspace.testkit.TestTier;
+import org.gridspace.testkit.RandomizedTestRuns;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EngineModelTest {
     private static final long FIRST_SEED = Long.getLong("gridspace.model.seed", 20_260_101L);
     private static final int STEPS = Integer.getInteger("gridspace.model.steps", 20_000);
-    private static final int RUNS = TestTier.runs(20); // in each of five blocks
+    private static final int RUNS = RandomizedTestRuns.runs(20); // in each of five blocks
     private static final int CHECK_EVERY = 97;
     private static final int SHOWN = 30;
 

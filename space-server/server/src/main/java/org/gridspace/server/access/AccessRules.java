@@ -36,6 +36,7 @@ public record AccessRules(String text, List<Rule> rules) {
             role admin   everything                                        *
             role host    replicate                                         *
             role worker  read write take notify transactions run-jobs      *
+            role lender  run-jobs                                          *
             role user    read write take notify transactions submit-jobs   *
             """);
 
@@ -160,11 +161,16 @@ public record AccessRules(String text, List<Rule> rules) {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether a line names the role {@code lender}, which hosts of the previous release cannot parse. */
+    public boolean namesLenders() {
+        return rules.stream().anyMatch(rule -> rule.who.equals("role " + Role.LENDER));
+    }
+
     /** Returns warnings about likely mistakes in these rules when they are applied to the given space. */
     public List<String> warnings(String space) {
         List<String> warnings = new ArrayList<>();
         for (Rule rule : rules) {
-            if (Set.of("host", "worker", "user").contains(rule.who)) {
+            if (Set.of("host", "worker", "lender", "user").contains(rule.who)) {
                 warnings.add("'" + rule.who
                         + "' is read as a member name here; to match all members with that role, write 'role "
                         + rule.who + "'");

@@ -11,8 +11,8 @@ import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.wire.Request;
 
 /**
- * Derives session IDs that are bound to a member. The space identifies a session by a hash of the ID chosen by the
- * client and the name of the client's member. Another member that learns the client's ID therefore cannot use the
+ * Derives session IDs that are bound to a member. The space identifies a session by a hash of two values: the ID that
+ * the client chose, and the client's member name. Another member that learns the client's ID therefore cannot use the
  * session, regardless of which host is the leader. Stateless.
  */
 public final class MemberSessionIds {

@@ -106,7 +106,9 @@ public enum ResourceLimit {
         }
         long amount = this == BYTES ? size(text) : count(text);
         if (amount == 0 && (this == REQUESTS || this == RATE)) {
-            throw new IllegalArgumentException(this + "=0 would block requests forever; remove the rights instead");
+            throw new IllegalArgumentException(
+                    this
+                            + "=0 would delay every request forever; use a value of at least 1, or deny access by deleting the rules that grant rights");
         }
         return amount;
     }

@@ -22,10 +22,11 @@ public enum Right {
     REPLICATE,
     /** Allows submitting jobs. */
     SUBMIT_JOBS,
-    /** Allows leasing tasks and writing their results. */
+    /** Allows leasing tasks, reading what they need, and writing their results. Needs no other right. */
     RUN_JOBS,
     /**
-     * Allows setting the access rules, ending other clients' blocked requests and transactions, making backups and
+     * Allows setting the access rules, ending other clients' blocked requests and transactions, changing the entries of any job,
+     * making backups and
      * destroying the space.
      */
     ADMINISTER;

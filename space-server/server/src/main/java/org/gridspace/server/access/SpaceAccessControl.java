@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.keys.Member;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,11 @@ public final class SpaceAccessControl {
         return rules.text();
     }
 
+    /** Returns the text of the rules in a form that a client with the given newest protocol version can parse. */
+    public String textFor(int clientVersion) {
+        return clientVersion >= FeatureLevel.JOB_PROTECTION ? text() : LegacyJobRules.withoutLenders(text());
+    }
+
     /** Returns whether this host runs as the given member. */
     public boolean isHost(Member member) {
         return member.equals(host);
@@ -95,6 +101,16 @@ public final class SpaceAccessControl {
         String text = right.denialMessage(member, space);
         warn(member.name() + " " + right, text);
         return text + "; `gridspace access " + space + "` shows the access rules";
+    }
+
+    /**
+     * Returns the error message for an action that no right allows the member. Logs one such message per member and
+     * minute.
+     */
+    String refusal(Member member, String action, String reason) {
+        String text = member + " may not " + action + " in the space " + space + ": " + reason;
+        warn(member.name(), text);
+        return text;
     }
 
     /**

@@ -15,8 +15,8 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.server.log.CommandLog;
 
 /**
- * Produces the backups that clients are downloading from a host, chunk by chunk. Each backup is written by its own
- * thread, which stays a few chunks ahead of the client. The thread gives up if no chunk is requested for
+ * Produces the backups that clients are downloading from a host, chunk by chunk. Each backup is written from a snapshot
+ * by its own thread, which stays a few chunks ahead of the client. The thread gives up if no chunk is requested for
  * {@value #TIMEOUT_SECONDS} s, because data that changes in the space is held in memory twice while the snapshot
  * exists. Thread-safe.
  */
@@ -104,12 +104,12 @@ public final class BackupStreamer {
         private void enqueue(byte[] next) throws IOException {
             try {
                 if (!ready.offer(next, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                    throw new IOException("the client stopped requesting chunks");
+                    throw new IOException("the client stopped downloading the backup");
                 }
                 length = 0;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("interrupted", e);
+                throw new IOException("interrupted while sending the backup", e);
             }
         }
 
@@ -152,7 +152,7 @@ public final class BackupStreamer {
                 return found;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("interrupted", e);
+                throw new IOException("interrupted while sending the backup", e);
             }
         }
     }

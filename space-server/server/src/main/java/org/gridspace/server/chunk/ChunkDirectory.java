@@ -15,8 +15,9 @@ import org.gridspace.disk.Os;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory in which a host stores chunks. A host without a data directory uses a temporary directory, which is
- * deleted on close or, if the process is killed, by the next process. Thread-safe.
+ * The directory in which a host stores chunks (the parts of values that are too large for an entry). A host without a
+ * data directory uses a temporary directory, which is deleted on close or, if the process is killed, by the next host
+ * process that starts. Thread-safe.
  */
 final class ChunkDirectory implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ChunkDirectory.class.getName());

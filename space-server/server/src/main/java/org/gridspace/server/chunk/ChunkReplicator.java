@@ -8,7 +8,10 @@ import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
 
-/** Renews chunks on another host and uploads those that the host is missing, for example because it has just joined. */
+/**
+ * Uploads to another host the chunks of large values that it lacks, for example because it has just joined the space.
+ * Also extends the retention time of the chunks that the receiving host already has.
+ */
 record ChunkReplicator(ChunkStore localStore, ChunkConnection host) {
     /** Maximum number of references that are copied to the other host for one chunk. */
     private static final int MAX_COPIED_REFERENCES = 100;
@@ -17,7 +20,7 @@ record ChunkReplicator(ChunkStore localStore, ChunkConnection host) {
     int find(List<ChunkHash> names) throws IOException {
         Reply reply = host.ask(number -> new PieceRequest.Find(number, names)).answer();
         if (!(reply instanceof Reply.PiecesMissing missing)) {
-            throw new IOException("unexpected reply to a chunk lookup");
+            throw new IOException("another host sent an unexpected reply when asked which data chunks it lacks");
         }
         int given = 0;
         for (ChunkHash name : missing.names()) {

@@ -17,7 +17,9 @@ import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.client.session.Endpoint;
 import org.jspecify.annotations.Nullable;
 
-/** Forwards the chunk requests of one client connection to the other hosts of the space. Thread-safe. */
+/**
+ * Forwards one client connection's requests for chunks of large values to the other hosts of the space. Thread-safe.
+ */
 final class ChunkRequestForwarder implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ChunkRequestForwarder.class.getName());
     /** Maximum idle time of a reused connection, which is half of the idle timeout of the remote host. */

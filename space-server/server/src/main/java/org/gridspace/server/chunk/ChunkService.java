@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.memory.FatalErrors;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.Refusal;
@@ -23,9 +24,10 @@ import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes chunk requests for all spaces of a host. It uses its own threads, so that hashing and disk I/O do not block
- * the spaces. Requests from other hosts run on separate threads that never wait for another host, so two hosts that
- * forward requests to each other cannot deadlock. The chunk directory is created on first use. Thread-safe.
+ * Executes the requests that store and fetch chunks of large values, for all spaces of a host. It uses its own threads,
+ * so that hashing and disk I/O do not block the spaces. Requests from other hosts run on separate threads that never
+ * wait for another host, so two hosts that forward requests to each other cannot deadlock. The chunk directory is
+ * created on first use. Thread-safe.
  */
 public final class ChunkService implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ChunkService.class.getName());
@@ -35,6 +37,7 @@ public final class ChunkService implements AutoCloseable {
     private static final long CLEANUP_INTERVAL_MINUTES = 5;
 
     private final @Nullable Path persistentDirectory;
+    private final Identity identity;
     private final ScheduledThreadPoolExecutor forClients = threads(THREADS_FOR_CLIENTS);
     private final ScheduledThreadPoolExecutor forHosts = threads(THREADS_FOR_HOSTS);
     private final UnreachableHosts unreachableHosts = new UnreachableHosts(System::nanoTime);
@@ -48,7 +51,8 @@ public final class ChunkService implements AutoCloseable {
      *
      * @param persistentDirectory the directory in which chunks survive a restart, or null for a temporary directory
      */
-    public ChunkService(@Nullable Path persistentDirectory) {
+    public ChunkService(@Nullable Path persistentDirectory, Identity identity) {
+        this.identity = identity;
         this.persistentDirectory = persistentDirectory;
         if (persistentDirectory != null && Files.isDirectory(persistentDirectory)) {
             forHosts.execute(this::openEarly); // existing chunks must expire even if no request arrives
@@ -95,7 +99,10 @@ public final class ChunkService implements AutoCloseable {
         private Session(Executor threads, Supplier<List<Endpoint>> others) {
             this.threads = threads;
             this.others = new ChunkRequestForwarder(
-                    others, unreachableHosts, ChunkConnection::openBetweenHosts, System::nanoTime);
+                    others,
+                    unreachableHosts,
+                    place -> ChunkConnection.openBetweenHosts(place, identity),
+                    System::nanoTime);
         }
 
         /**
@@ -125,7 +132,10 @@ public final class ChunkService implements AutoCloseable {
                 if (closed) {
                     return shuttingDown(request);
                 }
-                LOG.log(Level.WARNING, "cannot store or read a chunk", e);
+                LOG.log(
+                        Level.WARNING,
+                        "cannot store or read a chunk of a job's data on this host; the request fails. Check the disk",
+                        e);
                 return refused(request, "the host cannot store or read chunks: " + e);
             } catch (Error e) {
                 FatalErrors.report(e);

@@ -15,13 +15,15 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores chunks as files that are named by the hash of their content. Thread-safe; every call may block on disk I/O.
+ * Stores chunks (the parts of values that are too large for an entry) as files that are named by the hash of their
+ * content. Thread-safe; every call may block on disk I/O.
  *
  * <p>A chunk is retained for {@link #RETENTION} after it was last stored, read or looked up. A client that needs it for
  * longer looks it up again, as a master does for the inputs of its jobs, so the space never has to be scanned for
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * chunk that was stored for one reader is removed as soon as it has been read.
  *
  * <p>Files are not synced to disk. A file that was damaged by a power failure is detected when the chunk is first used.
+ * Later reads, and all reads of a file that this process wrote, verify a checksum instead of computing the hash again.
  */
 public final class ChunkStore {
     /** The time for which an unused chunk is retained. */
@@ -41,6 +44,8 @@ public final class ChunkStore {
      * only when it expires.
      */
     private static final int UNKNOWN_REFERENCES = 1 << 30;
+
+    private static final long UNVERIFIED = -1;
 
     private final Path folder;
     private final LongSupplier nanoTime;
@@ -58,11 +63,16 @@ public final class ChunkStore {
      * The metadata of a stored chunk.
      *
      * @param references the reference count: how often the chunk was stored or looked up, minus how often it was dropped
-     * @param isVerified whether this process has written the content or verified it against its hash
+     * @param checksum the CRC-32C of the content, or {@link #UNVERIFIED} unless this process has written the content or
+     *     verified it against its hash
      */
-    private record StoredChunk(int length, long untilNanos, int references, boolean isVerified) {
+    private record StoredChunk(int length, long untilNanos, int references, long checksum) {
+        boolean isVerified() {
+            return checksum != UNVERIFIED;
+        }
+
         StoredChunk until(long nanos) {
-            return new StoredChunk(length, nanos, references, isVerified);
+            return new StoredChunk(length, nanos, references, checksum);
         }
 
         StoredChunk addReferences(int more) {
@@ -70,7 +80,7 @@ public final class ChunkStore {
                     length,
                     untilNanos,
                     (int) Math.min(UNKNOWN_REFERENCES, Math.max(0, (long) references + more)),
-                    isVerified);
+                    checksum);
         }
     }
 
@@ -102,7 +112,9 @@ public final class ChunkStore {
                 Files.delete(file);
                 return;
             }
-            all.put(ChunkHash.parse(name), new StoredChunk((int) length, expiryNanos(), UNKNOWN_REFERENCES, false));
+            all.put(
+                    ChunkHash.parse(name),
+                    new StoredChunk((int) length, expiryNanos(), UNKNOWN_REFERENCES, UNVERIFIED));
             bytes.addAndGet(length);
         }
     }
@@ -128,7 +140,7 @@ public final class ChunkStore {
         var there = new AtomicBoolean();
         all.computeIfPresent(name, (key, kept) -> {
             StoredChunk verified = verified(name, kept);
-            if (verified == null || !verified.isVerified) {
+            if (verified == null || !verified.isVerified()) {
                 return verified;
             }
             there.set(true);
@@ -144,10 +156,12 @@ public final class ChunkStore {
     private @Nullable StoredChunk verified(ChunkHash name, StoredChunk kept) {
         Path file = file(name);
         try {
-            if (kept.isVerified
-                    ? Files.exists(file)
-                    : ChunkHash.of(Files.readAllBytes(file)).equals(name)) {
-                return new StoredChunk(kept.length, kept.untilNanos, kept.references, true);
+            if (kept.isVerified() && Files.exists(file)) {
+                return kept;
+            }
+            byte[] piece = Files.readAllBytes(file);
+            if (ChunkHash.of(piece).equals(name)) {
+                return new StoredChunk(kept.length, kept.untilNanos, kept.references, checksum(piece));
             }
             Files.deleteIfExists(file);
         } catch (NoSuchFileException e) {
@@ -197,10 +211,11 @@ public final class ChunkStore {
         Files.createDirectories(file.getParent());
         try {
             Files.write(fresh, piece);
+            long checksum = checksum(piece);
             all.compute(name, (key, kept) -> {
                 move(fresh, file);
                 bytes.addAndGet(piece.length - (kept == null ? 0 : kept.length));
-                return new StoredChunk(piece.length, expiryNanos(), kept == null ? 0 : kept.references, true)
+                return new StoredChunk(piece.length, expiryNanos(), kept == null ? 0 : kept.references, checksum)
                         .addReferences(times);
             });
         } catch (UncheckedIOException e) {
@@ -208,6 +223,12 @@ public final class ChunkStore {
         } finally {
             Files.deleteIfExists(fresh);
         }
+    }
+
+    private static long checksum(byte[] piece) {
+        var crc = new CRC32C();
+        crc.update(piece);
+        return crc.getValue();
     }
 
     private static void move(Path fresh, Path file) {
@@ -231,12 +252,18 @@ public final class ChunkStore {
      * after a machine crash.
      */
     public byte @Nullable [] get(ChunkHash name) throws IOException {
-        if (all.computeIfPresent(name, (key, kept) -> kept.until(expiryNanos())) == null) {
+        StoredChunk known = all.computeIfPresent(name, (key, kept) -> kept.until(expiryNanos()));
+        if (known == null) {
             return null;
         }
         try {
             byte[] piece = Files.readAllBytes(file(name));
-            if (ChunkHash.of(piece).equals(name)) {
+            long checksum = checksum(piece);
+            if (known.checksum == checksum && known.length == piece.length) {
+                return piece;
+            } else if (ChunkHash.of(piece).equals(name)) {
+                all.computeIfPresent(
+                        name, (key, kept) -> new StoredChunk(kept.length, kept.untilNanos, kept.references, checksum));
                 return piece;
             }
         } catch (NoSuchFileException e) {
@@ -244,7 +271,8 @@ public final class ChunkStore {
         }
         all.computeIfPresent(
                 name,
-                (key, kept) -> verified(name, new StoredChunk(kept.length, kept.untilNanos, kept.references, false)));
+                (key, kept) ->
+                        verified(name, new StoredChunk(kept.length, kept.untilNanos, kept.references, UNVERIFIED)));
         return null;
     }
 

@@ -2,7 +2,7 @@ package org.gridspace.server.chunk;
 
 import java.io.IOException;
 
-/** Thrown when a host has too little disk space to store a chunk. */
+/** Thrown when a host has too little disk space to store a chunk of a large value. */
 public final class ChunkStoreFullException extends IOException {
     private static final long serialVersionUID = 1L;
 

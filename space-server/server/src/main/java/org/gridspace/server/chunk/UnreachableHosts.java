@@ -7,8 +7,9 @@ import java.util.function.LongSupplier;
 import org.gridspace.client.session.Endpoint;
 
 /**
- * Tracks unreachable hosts for all chunk connections, so that only one connection at a time retries such a host. The
- * retry interval grows with the duration of the outage. Thread-safe.
+ * Tracks which hosts are unreachable. All connections that transfer chunks of large values share this information, so
+ * that only one connection at a time retries such a host. The retry interval grows with the duration of the outage.
+ * Thread-safe.
  */
 final class UnreachableHosts {
     private static final long MIN_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(5);

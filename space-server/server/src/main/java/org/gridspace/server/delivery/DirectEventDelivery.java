@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import net.jini.core.event.RemoteEventListener;
 import org.gridspace.client.EventCourier;
 import org.gridspace.client.SpaceAddress;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.server.access.MemberSessionIds;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -24,13 +24,14 @@ import org.gridspace.server.stranger.UntrustedProxyReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers events to remote listeners after the client that registered them has gone. A client inside the space's own
- * process inherits the registration when the original session ends, and drops it when the listener rejects an event as
- * unknown or the lease expires.
+ * Delivers events to remote listeners after the session of the client that registered the listeners has ended. A client
+ * inside the space's own process inherits the registration when the original session ends, and drops it when the
+ * listener rejects an event as unknown or the lease expires.
  *
- * <p>Only JERI stubs over plain TCP at the registering client's own address are called, so that a client cannot make
- * the space call a third party. The stub is deserialized with the filter of {@link UntrustedProxyReader}. A handback is
- * deserialized only as a {@code MarshalledObject}, whose content stays in serialized form. Thread-safe.
+ * <p>A listener is called only if its stub uses JERI (Jini's remote call protocol) over plain TCP and points to the
+ * registering client's own address. A client therefore cannot make the space call a third party. The stub is
+ * deserialized with the filter of {@link UntrustedProxyReader}. The handback (the object that the client passed when it
+ * registered) is deserialized only as a {@code MarshalledObject}, whose content stays in serialized form. Thread-safe.
  */
 @SuppressWarnings("rawtypes")
 public final class DirectEventDelivery implements AutoCloseable {
@@ -41,6 +42,7 @@ public final class DirectEventDelivery implements AutoCloseable {
                     + MAX_HANDBACK_BYTES + ";maxdepth=3;java.rmi.MarshalledObject;byte;!*");
 
     private final SpaceAddress space;
+    private final Identity identity;
     private final Consumer<ServiceCommand.Adopted> result;
     private final RemoteCallExecutor executor;
     private @Nullable EventCourier courier;
@@ -52,7 +54,8 @@ public final class DirectEventDelivery implements AutoCloseable {
      * @param space the address at which the space's own process can reach the space
      * @param result receives, on any thread, the session that will call a listener
      */
-    public DirectEventDelivery(SpaceAddress space, Consumer<ServiceCommand.Adopted> result) {
+    public DirectEventDelivery(SpaceAddress space, Identity identity, Consumer<ServiceCommand.Adopted> result) {
+        this.identity = identity;
         this.space = space;
         this.result = result;
         this.executor = new RemoteCallExecutor("listeners-" + space.name());
@@ -71,7 +74,7 @@ public final class DirectEventDelivery implements AutoCloseable {
             EventCourier caller = courier();
             caller.awaitOpen();
             UUID heir = caller.adopt(adoption.registration(), listener(adoption), handback(adoption));
-            MemberCredentials keys = ProcessCredentials.ofProcess();
+            MemberCredentials keys = identity.credentials();
             if (keys != null) {
                 heir = MemberSessionIds.of(
                         keys.member(), heir.getMostSignificantBits(), heir.getLeastSignificantBits());
@@ -91,8 +94,8 @@ public final class DirectEventDelivery implements AutoCloseable {
         result.accept(new ServiceCommand.Adopted(adoption.registration(), null));
     }
 
-    private static RemoteEventListener listener(Completions.Adoption adoption) throws ProxyRejectedException {
-        return UntrustedProxyReader.forClientAt(adoption.peer())
+    private RemoteEventListener listener(Completions.Adoption adoption) throws ProxyRejectedException {
+        return UntrustedProxyReader.forClientAt(adoption.peer(), identity)
                 .read(adoption.listener(), RemoteEventListener.class)
                 .proxy();
     }
@@ -106,7 +109,7 @@ public final class DirectEventDelivery implements AutoCloseable {
             in.setObjectInputFilter(HANDBACK);
             return (MarshalledObject) in.readObject();
         } catch (ClassCastException e) {
-            throw new IOException("the handback is not a MarshalledObject");
+            throw new IOException("the handback object of the event registration is not a MarshalledObject");
         }
     }
 
@@ -116,7 +119,7 @@ public final class DirectEventDelivery implements AutoCloseable {
         }
         EventCourier present = courier;
         if (present == null) {
-            present = EventCourier.connect(space);
+            present = EventCourier.connect(space, identity);
             courier = present;
         }
         return present;

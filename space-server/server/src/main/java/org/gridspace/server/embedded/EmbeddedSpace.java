@@ -19,6 +19,7 @@ import org.gridspace.client.session.InProcessSpace;
 import org.gridspace.client.session.SpaceRoutes;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
@@ -66,7 +67,8 @@ public final class EmbeddedSpace implements InProcessSpace, AutoCloseable {
         thread.setRemoveOnCancelPolicy(true);
         service = new SpaceService(
                 EngineFactory.standard(polling), MemoryLog::new, SpaceClock::system, this::in, LeadershipListener.NONE);
-        commitDriver = new TwoPhaseCommitDriver(address, HOST, this::submit, ParticipantAddressStore.none());
+        commitDriver = new TwoPhaseCommitDriver(
+                address, HOST, this::submit, ParticipantAddressStore.none(), ProcessCredentials.identity());
     }
 
     /**
@@ -136,7 +138,7 @@ public final class EmbeddedSpace implements InProcessSpace, AutoCloseable {
         try {
             thread.execute(() -> runGuarded(task));
         } catch (RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "ignoring a task because the space " + address.name() + " is closed");
+            LOG.log(Level.DEBUG, "skipping internal work because the space " + address.name() + " is closed");
         }
     }
 
@@ -158,7 +160,7 @@ public final class EmbeddedSpace implements InProcessSpace, AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "an internal task of the space failed", e);
+            LOG.log(Level.ERROR, "an internal operation of the in-process space failed unexpectedly", e);
         } catch (Error e) {
             SpaceRoutes.unregisterInProcess(address.spaceId());
             end();

@@ -87,7 +87,7 @@ public record BackupDownloader(SpaceControl host, long timeoutMillis) {
             throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new RemoteException("interrupted");
+            throw new RemoteException("interrupted while downloading the backup; the backup is incomplete");
         }
     }
 }

@@ -22,6 +22,7 @@ import org.gridspace.client.SpaceControl;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.JeriExport;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.server.access.Right;
 import org.gridspace.server.access.SpaceAccessControl;
@@ -31,8 +32,9 @@ import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.service.SpaceService;
 
 /**
- * Implements the remote administration interface of a space. It is exported over JERI on the host's own address, and
- * arguments are deserialized through {@link org.gridspace.discovery.JiniFilter}. Thread-safe.
+ * Implements the remote administration interface of a space. It is exported over JERI, Jini's remote call protocol, on
+ * the host's own address, and arguments are deserialized through {@link org.gridspace.discovery.JiniFilter}.
+ * Thread-safe.
  *
  * <p>In a secured grid, callers need the right to administer the space. In an unsecured grid, anyone who can reach the
  * address may call it.
@@ -53,8 +55,8 @@ final class HostAdminService implements SpaceControl, AutoCloseable {
     /** The targets of the admin calls, which exist only after the space's proxy has been registered. */
     private record Host(AttributeAdmin join, Runnable end) {}
 
-    private HostAdminService(String address) {
-        this.exporter = JeriExport.on(address, method -> false, (member, method) -> requireAllowed(member));
+    private HostAdminService(String address, Identity identity) {
+        this.exporter = JeriExport.on(address, method -> false, (member, method) -> requireAllowed(member), identity);
     }
 
     private void requireAllowed(Member member) {
@@ -69,8 +71,8 @@ final class HostAdminService implements SpaceControl, AutoCloseable {
     }
 
     /** Creates a service and exports it until it is closed. Calls wait for {@link #activate}. */
-    static Exported export(String address) throws ExportException {
-        var control = new HostAdminService(address);
+    static Exported export(String address, Identity identity) throws ExportException {
+        var control = new HostAdminService(address, identity);
         return new Exported(control, (SpaceControl) control.exporter.export(control));
     }
 

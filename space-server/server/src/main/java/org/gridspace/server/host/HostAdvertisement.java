@@ -10,8 +10,8 @@ import org.gridspace.discovery.MemberInfo;
 import org.gridspace.server.replication.peers.HostPeer;
 
 /**
- * Advertises a replica host to the trackers, and updates the advertisement when its free disk space changes. Confined
- * to one thread, except for {@link #close}.
+ * Advertises a replica host to the trackers, and updates the advertisement when the host's free disk space changes.
+ * Confined to one thread, except for {@link #close}.
  */
 final class HostAdvertisement implements AutoCloseable {
     private final String name;

@@ -7,8 +7,8 @@ import org.gridspace.discovery.MemberInfo;
 import org.gridspace.server.log.CommandLog;
 
 /**
- * The free and total disk space of a host's data directory, as advertised to trackers. Free space is rounded down to 1%
- * of the total so that the value rarely changes. Immutable.
+ * The free and total disk space of a host's data directory, as advertised to trackers. Free space is rounded down to a
+ * multiple of 1% of the total, so that the value rarely changes. Immutable.
  *
  * @param free the free space in bytes
  * @param size the total space in bytes, or 0 if unknown

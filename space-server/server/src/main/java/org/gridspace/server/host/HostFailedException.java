@@ -3,8 +3,8 @@ package org.gridspace.server.host;
 import java.io.IOException;
 
 /**
- * Thrown when a host has stopped because it can no longer store its data. Everything it acknowledged is on its disk or
- * on the other hosts of its spaces, and it resumes when it is restarted.
+ * Thrown when a host has stopped because it can no longer store its data. All operations that the host acknowledged are
+ * on its disk or on the other hosts of its spaces. The host resumes when it is restarted.
  */
 public final class HostFailedException extends IOException {
     private static final long serialVersionUID = 1L;

@@ -3,8 +3,9 @@ package org.gridspace.server.host;
 import java.io.IOException;
 
 /**
- * Thrown when a host has stopped because it was unreachable for so long that it was removed from the replicas of its
- * own space. When restarted, it receives a new replica in place of one of the other hosts.
+ * Thrown when a host has stopped because its replica of the space that it created was replaced by a replica on another
+ * host. This happens if the host is unreachable for too long. When the host is restarted, it receives a new replica of
+ * the space and replaces one of the other replica hosts.
  */
 public final class HostReplacedException extends IOException {
     private static final long serialVersionUID = 1L;

@@ -3,7 +3,6 @@ package org.gridspace.server.host;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.rmi.server.ExportException;
 import java.time.Duration;
 import java.util.Map;
 import org.gridspace.client.SpaceAddress;
@@ -11,7 +10,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.Marks;
 import org.gridspace.server.net.SpaceServer;
 
-/** One running replica of a space: its server and its registration with the trackers. Thread-safe. */
+/** One running replica of a space, together with its network server and its tracker registration. Thread-safe. */
 final class HostedSpace implements AutoCloseable {
     private static final Logger LOG = System.getLogger(HostedSpace.class.getName());
 
@@ -49,7 +48,7 @@ final class HostedSpace implements AutoCloseable {
             Runnable destroy,
             ServerStarter starter)
             throws IOException {
-        HostAdminService.Exported control = export(network.host());
+        HostAdminService.Exported control = HostAdminService.export(network.host(), network.identity());
         var registration = new LeaderRegistration(network, name, attributes, control, destroy, marks);
         try {
             SpaceServer server = starter.start(registration);
@@ -64,10 +63,6 @@ final class HostedSpace implements AutoCloseable {
             close(control.control());
             throw e;
         }
-    }
-
-    private static HostAdminService.Exported export(String host) throws ExportException {
-        return HostAdminService.export(host);
     }
 
     /** Returns the address that is advertised to other processes. */
@@ -115,7 +110,10 @@ final class HostedSpace implements AutoCloseable {
         try {
             control.close();
         } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "cannot unexport the administration interface; an admin call is still in progress", e);
+            LOG.log(
+                    Level.DEBUG,
+                    "cannot close the space's remote administration interface yet; an admin call is still in progress",
+                    e);
         }
     }
 }

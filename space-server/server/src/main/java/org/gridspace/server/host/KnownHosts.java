@@ -13,7 +13,7 @@ import org.gridspace.vocabulary.HostPort;
 /**
  * The replica hosts that are registered with the trackers. Immutable.
  *
- * @param names the name of each host, which is the name of its own space
+ * @param names the name of each host, which is the name of the space that the host created
  */
 public record KnownHosts(Map<HostPeer, String> names) {
     /** The name of the attribute that holds the address at which clients reach a host's replicas. */

@@ -27,7 +27,6 @@ import org.gridspace.discovery.JeriReference;
 import org.gridspace.discovery.Marks;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.service.LeadershipListener;
 import org.gridspace.vocabulary.HostPort;
@@ -35,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a space registered with the trackers while this replica is its leader. A replica that loses leadership stops
- * renewing the registration but does not cancel it, because the next leader takes it over. Slow operations run on a
- * dedicated thread. Thread-safe.
+ * renewing the registration but does not cancel it, because the next leader takes over the registration. Slow
+ * operations run on a dedicated thread. Thread-safe.
  */
 final class LeaderRegistration implements LeadershipListener, AutoCloseable {
     private static final Logger LOG = System.getLogger(LeaderRegistration.class.getName());
@@ -164,7 +163,7 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
             all.put("replicas", Integer.toString(1 + endpoint.replicas().size()));
         }
         String listening = HostPort.text(endpoint.host(), endpoint.port());
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys = network.identity().credentials();
         if (relayed != null && keys != null) {
             all.put(FoundSpace.DIRECT, keys.member().name() + "@" + listening);
             listening = relayed.toString();
@@ -217,7 +216,7 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
         execute(() -> {
             SpaceAddress endpoint = address;
             if (endpoint != null && names == null) {
-                names = new NameConflictResolver(endpoint.spaceId(), endpoint.name(), LeaderRegistration::isAlive);
+                names = new NameConflictResolver(endpoint.spaceId(), endpoint.name(), this::isAlive);
                 checkNamePeriodically();
             }
         });
@@ -261,19 +260,22 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
         }
     }
 
-    private static boolean isAlive(FoundMember space) {
-        return FoundSpace.of(space.info())
+    private boolean isAlive(FoundMember space) {
+        return FoundSpace.of(space.info(), network.identity())
                 .filter(found -> found.isAlive(PROBE_TIMEOUT))
                 .isPresent();
     }
 
     private RemoteSpace proxy(SpaceAddress own) {
         SpaceAddress endpoint = advertised(own);
-        return new RemoteSpace(endpoint, HostCalls.at(endpoint.host(), endpoint.port(), endpoint.spaceId()));
+        return new RemoteSpace(
+                endpoint,
+                HostCalls.at(endpoint.host(), endpoint.port(), endpoint.spaceId(), network.identity()),
+                network.identity());
     }
 
     private Map<UUID, Object> companions(SpaceAddress endpoint) {
-        var manager = new SpaceTransactions(advertised(endpoint));
+        var manager = new SpaceTransactions(advertised(endpoint), network.identity());
         return Map.of(manager.managerId(), manager);
     }
 
@@ -329,7 +331,9 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "skipped a registration update because the host is shutting down");
+            LOG.log(
+                    Level.DEBUG,
+                    "the space's registration with the trackers is not updated, because the host is shutting down");
         }
     }
 
@@ -348,7 +352,7 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
         thread.shutdown();
         try {
             if (!thread.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {
-                LOG.log(Level.DEBUG, "timed out cancelling the registration; a tracker is not responding");
+                LOG.log(Level.DEBUG, "timed out removing the space from the trackers; a tracker is not responding");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -14,8 +14,9 @@ import org.gridspace.discovery.MemberInfo;
 /**
  * Resolves a conflict between two running spaces with the same name. Such a conflict arises if no tracker was available
  * when they started, or if two networks are joined. Neither space is stopped, because both may contain entries.
- * Instead, one yields: while the other exists, it is advertised as {@code NAME~} followed by the start of its ID, and
- * it keeps serving its existing clients. Confined to one thread.
+ * Instead, one space gives up the name for as long as the other exists. The space that gave up the name is then
+ * advertised as {@code NAME~} followed by the start of its ID, and keeps serving its existing clients. Confined to one
+ * thread.
  */
 final class NameConflictResolver {
     private static final Logger LOG = System.getLogger(NameConflictResolver.class.getName());

@@ -18,7 +18,7 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.Marks;
-import org.gridspace.server.backup.RestoreSeed;
+import org.gridspace.server.backup.RestoredSpaceState;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.net.ConnectionLimits;
@@ -37,8 +37,9 @@ import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the replicas in a host's data directory: the replica of its own space, and the guest replicas that it stores
- * for other hosts' spaces. Clients reach all of them on the port of the host's own space. Thread-safe.
+ * Manages the replicas in a host's data directory: the replica of the host's own space (the one that it created), and
+ * the replicas that it stores for other hosts' spaces. Clients reach all of them on the port of the host's own space.
+ * Thread-safe.
  */
 final class ReplicaHost implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ReplicaHost.class.getName());
@@ -70,8 +71,8 @@ final class ReplicaHost implements AutoCloseable {
      * @throws IOException if another process uses the directory, or its contents are damaged
      */
     static ReplicaHost open(GridNetwork network, GridDiscovery discovery, StorageConfig storage) throws IOException {
-        RaftHostConfig config =
-                RaftHostConfig.in(storage.directory(), storage.durability()).at(network.advertisedHost(), 0);
+        RaftHostConfig config = RaftHostConfig.in(storage.directory(), storage.durability(), network.identity())
+                .at(network.advertisedHost(), 0);
         RaftHost raft = RaftHost.open(
                 storage.acceptsLoss() ? config.acceptingLoss() : config,
                 image -> EngineFactory.standard(Polling.DEFAULT).restore(image));
@@ -97,7 +98,7 @@ final class ReplicaHost implements AutoCloseable {
     }
 
     /** Returns the log factory for the host's own space when it is restored from the given state. */
-    CommandLog.Factory restoredLog(UUID id, RestoreSeed seed) {
+    CommandLog.Factory restoredLog(UUID id, RestoredSpaceState seed) {
         return (replica, thread, port) -> {
             raft.seedSpace(id, clientAddress(port), seed.image());
             kept.restored();
@@ -317,7 +318,8 @@ final class ReplicaHost implements AutoCloseable {
                 ConnectionLimits.standard(),
                 false,
                 null,
-                participants(id));
+                participants(id),
+                network.identity());
         HostedSpace guest = HostedSpace.start(
                 network,
                 name,

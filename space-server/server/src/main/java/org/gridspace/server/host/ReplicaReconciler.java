@@ -150,7 +150,7 @@ final class ReplicaReconciler implements AutoCloseable {
                     Level.WARNING,
                     "cannot change the replicas of space " + looked.name() + "; the change will be retried: "
                             + reason(e));
-            LOG.log(Level.DEBUG, "details of the failed replica change", e);
+            LOG.log(Level.DEBUG, "stack trace of the failed attempt to change the space's replicas", e);
             return false;
         }
     }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.gridspace.server.backup.BackupInfo;
-import org.gridspace.server.backup.RestoreSeed;
-import org.gridspace.server.replication.disk.StoredSpace;
+import org.gridspace.server.backup.RestoredSpaceState;
+import org.gridspace.server.replication.disk.OfflineSpaceState;
 import org.gridspace.server.replication.peers.HostPeer;
 
 /**
@@ -19,7 +19,7 @@ import org.gridspace.server.replication.peers.HostPeer;
  * @param seed the initial state
  * @param otherHosts the addresses of the space's other replica hosts, which may have newer data; empty for a backup file
  */
-public record RestoreSource(RestoreSeed seed, String otherHosts) {
+public record RestoreSource(RestoredSpaceState seed, String otherHosts) {
     /**
      * Reads a backup file, or a space from a host's data directory.
      *
@@ -29,7 +29,7 @@ public record RestoreSource(RestoreSeed seed, String otherHosts) {
      */
     public static RestoreSource from(Path source, String name) throws IOException {
         if (!Files.isDirectory(source)) {
-            return new RestoreSource(RestoreSeed.of(source), "");
+            return new RestoreSource(RestoredSpaceState.of(source), "");
         }
         Map<UUID, String> spaces = KeptSpaces.in(source).names();
         UUID chosen = spaces.keySet().stream()
@@ -42,14 +42,14 @@ public record RestoreSource(RestoreSeed seed, String otherHosts) {
                                 ? "not a backup file, nor a host's data directory (--data)"
                                 : "the directory stores several spaces, but none is named " + name + ": "
                                         + String.join(", ", spaces.values())));
-        StoredSpace stored = StoredSpace.read(source, chosen);
+        OfflineSpaceState stored = OfflineSpaceState.read(source, chosen);
         var info = new BackupInfo(
                 spaces.getOrDefault(chosen, name),
                 chosen,
                 Instant.ofEpochMilli(stored.engine().nowMillis()),
                 stored.engine().level());
         return new RestoreSource(
-                RestoreSeed.of(info, stored.engine()),
+                RestoredSpaceState.of(info, stored.engine()),
                 stored.others().stream().map(HostPeer::address).collect(Collectors.joining(", ")));
     }
 }

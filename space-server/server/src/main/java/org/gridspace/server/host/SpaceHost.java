@@ -23,15 +23,16 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.CodebaseJar;
 import org.gridspace.discovery.GridDiscovery;
+import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.Marks;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.server.access.Right;
 import org.gridspace.server.access.SpaceAccessControl;
-import org.gridspace.server.backup.RestoreSeed;
+import org.gridspace.server.backup.RestoredSpaceState;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.MemoryLog;
 import org.gridspace.server.net.ConnectionLimits;
@@ -47,10 +48,11 @@ import org.jspecify.annotations.Nullable;
  * Hosts a space: serves its clients, registers it with every tracker of the network, offers its proxy for download, and
  * accepts admin calls ({@code RemoteSpace.getAdmin}). Thread-safe.
  *
- * <p>A name must be unique among the running spaces in the network's lookup groups. This is checked before and after
- * the space registers; of two spaces that start at the same time, the one that registered later fails. Two spaces that
- * see each other only later, because no tracker was available or two networks were joined, both keep running, and
- * {@link NameConflictResolver} decides which one is advertised under another name.
+ * <p>A name must be unique among the running spaces in the network's lookup groups. The name is checked before and
+ * after the space registers. If two spaces with the same name start at the same time, the one that registered later
+ * fails. Two such spaces may also discover each other only after startup, because no tracker was available or two
+ * networks were joined. Both then keep running, and {@link NameConflictResolver} decides which one is advertised under
+ * another name.
  */
 public final class SpaceHost implements AutoCloseable {
     /** The subdirectory of the data directory that stores the chunks of large values. */
@@ -93,7 +95,7 @@ public final class SpaceHost implements AutoCloseable {
      *     names the host and port that are in use
      */
     public static SpaceHost start(SpaceHostConfig config) throws IOException, SpaceNameTakenException {
-        return start(config, (RestoreSeed) null);
+        return start(config, (RestoredSpaceState) null);
     }
 
     /**
@@ -101,9 +103,9 @@ public final class SpaceHost implements AutoCloseable {
      *
      * @param seed the initial state, or null to start empty or from the data directory
      */
-    public static SpaceHost start(SpaceHostConfig config, @Nullable RestoreSeed seed)
+    public static SpaceHost start(SpaceHostConfig config, @Nullable RestoredSpaceState seed)
             throws IOException, SpaceNameTakenException {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+        MemberCredentials keys = config.network().identity().credentials();
         if (keys != null && !keys.member().serves() && !config.network().isLoopback()) {
             throw new PolicyDenied(
                     keys.member() + " may not host a space for other members; that requires the role host");
@@ -150,6 +152,27 @@ public final class SpaceHost implements AutoCloseable {
     }
 
     /**
+     * Hosts an in-memory space that is already running: registers it with the trackers of a private network, in which
+     * its name is unique, and accepts admin calls. Closing the host also closes the server.
+     *
+     * @throws IOException if the host cannot listen; the server then keeps running
+     */
+    public static SpaceHost adopt(SpaceServer server, GridNetwork network) throws IOException {
+        var config = new SpaceHostConfig(
+                server.address().name(), network, server.address().port(), 0);
+        Deque<CloseStep> closeSteps = new ArrayDeque<>();
+        try {
+            return start(config, server.address().spaceId(), null, closeSteps, registration -> {
+                registration.opened();
+                return server;
+            });
+        } catch (IOException | RuntimeException e) {
+            close(closeSteps);
+            throw e;
+        }
+    }
+
+    /**
      * Checks in the background whether a tracker responds. The first query takes as long as opening the stored data, so
      * both run in parallel.
      */
@@ -176,15 +199,15 @@ public final class SpaceHost implements AutoCloseable {
         return replicas;
     }
 
-    private static KeptSpaces.OwnSpace own(String name, @Nullable ReplicaHost replicas, @Nullable RestoreSeed seed)
-            throws IOException {
+    private static KeptSpaces.OwnSpace own(
+            String name, @Nullable ReplicaHost replicas, @Nullable RestoredSpaceState seed) throws IOException {
         if (replicas == null) {
             return new KeptSpaces.OwnSpace(UUID.randomUUID(), 0);
         }
         return seed == null ? replicas.own(name) : replicas.begin(name);
     }
 
-    private static CommandLog.Factory log(UUID id, @Nullable ReplicaHost replicas, @Nullable RestoreSeed seed) {
+    private static CommandLog.Factory log(UUID id, @Nullable ReplicaHost replicas, @Nullable RestoredSpaceState seed) {
         if (replicas != null) {
             return seed == null ? replicas.ownLog(id) : replicas.restoredLog(id, seed);
         }
@@ -203,24 +226,40 @@ public final class SpaceHost implements AutoCloseable {
             @Nullable ReplicaHost replicas,
             Deque<CloseStep> closeSteps)
             throws IOException {
+        ParticipantAddressStore participants =
+                replicas == null ? ParticipantAddressStore.none() : replicas.participants(own.id());
+        return start(
+                config,
+                own.id(),
+                replicas,
+                closeSteps,
+                registration -> serve(config, own, participants, log, registration));
+    }
+
+    private static SpaceHost start(
+            SpaceHostConfig config,
+            UUID id,
+            @Nullable ReplicaHost replicas,
+            Deque<CloseStep> closeSteps,
+            HostedSpace.ServerStarter server)
+            throws IOException {
         Map<String, String> attributes =
                 new HashMap<>(replicas == null ? Map.of("durability", "memory") : replicas.attributes());
         URI http = downloads(config, closeSteps);
         if (http != null) {
             attributes.put("http", http.toString());
         }
-        ParticipantAddressStore participants =
-                replicas == null ? ParticipantAddressStore.none() : replicas.participants(own.id());
+
         var started = new CompletableFuture<SpaceHost>();
         HostedSpace space = HostedSpace.start(
                 config.network(),
                 config.name(),
                 attributes,
-                replicas == null ? Marks.none() : replicas.marks(own.id()),
+                replicas == null ? Marks.none() : replicas.marks(id),
                 () -> destroy(started.join(), replicas),
-                registration -> serve(config, own, participants, log, registration));
+                server);
         closeSteps.push(space::close);
-        LOG.log(Level.INFO, "Space " + config.name() + " (" + own.id() + ") at " + space.address());
+        LOG.log(Level.INFO, "Space " + config.name() + " (" + id + ") at " + space.address());
         var host = new SpaceHost(space, http, replicas, closeSteps);
         if (replicas != null) {
             closeSteps.push(replicas::close); // while the space's thread is still running
@@ -242,7 +281,8 @@ public final class SpaceHost implements AutoCloseable {
         if (jar.isEmpty() || config.httpPort() == 0 && !LocalHttp.isPossible()) {
             return null;
         }
-        LocalHttp downloads = LocalHttp.start(config.network().host(), config.httpPort());
+        LocalHttp downloads = LocalHttp.start(
+                config.network().host(), config.httpPort(), config.network().identity());
         closeSteps.push(downloads::close);
         closeSteps.push(jar.get().publish(downloads)::close);
         return downloads.uri();
@@ -290,7 +330,8 @@ public final class SpaceHost implements AutoCloseable {
                 ConnectionLimits.standard(),
                 config.callsListeners(),
                 storage == null ? null : storage.directory().resolve(CHUNK_DIRECTORY),
-                participants);
+                participants,
+                config.network().identity());
         return SpaceServer.start(server, log, registration);
     }
 
@@ -308,7 +349,9 @@ public final class SpaceHost implements AutoCloseable {
                 storage,
                 sign,
                 (space, other) -> mayReplicate(
-                        host.space.server().permits(space), replicas.raft().memberOf(other)));
+                        host.space.server().permits(space),
+                        replicas.raft().memberOf(other),
+                        config.network().identity()));
         host.closeSteps.push(replicas::unregisterGuests);
         host.closeSteps.push(sign::close);
         host.closeSteps.push(reconciler::close);
@@ -316,8 +359,9 @@ public final class SpaceHost implements AutoCloseable {
     }
 
     /** Returns whether a member may replicate a space. In an unsecured grid, every host may. */
-    private static boolean mayReplicate(@Nullable SpaceAccessControl permits, @Nullable Member member) {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+    private static boolean mayReplicate(
+            @Nullable SpaceAccessControl permits, @Nullable Member member, Identity identity) {
+        MemberCredentials keys = identity.credentials();
         return keys == null
                 || member == null
                 || permits != null

@@ -35,10 +35,10 @@ import org.gridspace.wire.WireReader;
 import org.gridspace.wire.WireWriter;
 
 /**
- * Handles a connection that transfers chunks, after its preface. Requests are executed one at a time on another thread.
- * Further requests stay in the operating system's buffers meanwhile, and also while the client is not reading. A
- * connection therefore buffers at most one chunk, and nothing when idle, which matters because there may be thousands.
- * Confined to the event loop.
+ * Handles a connection that transfers chunks of large values, once the connection's opening bytes (the preface) have
+ * been read. Requests are executed one at a time on another thread. Further requests stay in the operating system's
+ * buffers meanwhile, and also while the client is not reading. A connection therefore buffers at most one chunk, and
+ * nothing when idle, which matters because there may be thousands of connections. Confined to the event loop.
  */
 final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
         implements ConnectionBufferLimiter.BufferedConnection {
@@ -156,7 +156,7 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
             SpaceAccessControl permits = loop.service().permits();
             Set<Right> rights = permits.of(member);
             Right ofOthers = rights.contains(Right.REPLICATE) ? null : Right.REPLICATE;
-            Right missing = isFromHost ? ofOthers : RequiredRights.missing(request, rights, type -> null);
+            Right missing = isFromHost ? ofOthers : RequiredRights.missing(request, rights);
             if (missing != null) {
                 answer(new Reply.Refused(request.sequence(), Refusal.DENIED, permits.refusal(member, missing)));
                 return;

@@ -137,7 +137,7 @@ final class ConnectionAuthenticator implements AutoCloseable {
                         context.pipeline().get(SslHandler.class).engine().getSession());
                 if (after != 0) {
                     throw new NotAdmitted(
-                            "protocol error: the client must send one admission request and wait for the reply");
+                            "protocol error: the client must send one authentication request and wait for the reply");
                 }
                 AuthRequest authRequest = AuthRequest.read(
                         in.skipBytes(Integer.BYTES).readSlice(length).nioBuffer());

@@ -14,8 +14,9 @@ import org.gridspace.wire.FrameBuffer;
 
 /**
  * Limits the total memory that the connections of a space use for partly received requests and unread replies. Above
- * the limit, connections of the peer that uses the most are closed: stalled ones first, then the newest, so that the
- * others can finish. The affected clients reconnect. Confined to the event loop.
+ * the limit, this class closes connections of the peer that uses the most memory. It closes stalled connections first
+ * and then the newest ones, so that the older connections can finish their transfers. The affected clients reconnect.
+ * Confined to the event loop.
  */
 final class ConnectionBufferLimiter {
 

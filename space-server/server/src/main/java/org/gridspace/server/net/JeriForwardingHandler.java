@@ -18,8 +18,8 @@ import java.net.InetAddress;
 import java.net.SocketAddress;
 
 /**
- * Forwards one direction of a JERI connection to another channel. Reads more data only after the previous data has been
- * written. Confined to the event loop.
+ * Forwards one direction of a JERI (Jini remote call) connection to another channel. Reads more data only after the
+ * previous data has been written. Confined to the event loop.
  */
 final class JeriForwardingHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = System.getLogger(JeriForwardingHandler.class.getName());
@@ -92,7 +92,10 @@ final class JeriForwardingHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.log(Level.DEBUG, "a forwarded JERI connection failed: {0}", cause.toString());
+        LOG.log(
+                Level.DEBUG,
+                "a Jini remote call (JERI) connection through the port of the space failed: {0}",
+                cause.toString());
         context.close();
     }
 }

@@ -21,19 +21,21 @@ import org.gridspace.discovery.JeriExport;
 import org.gridspace.discovery.JeriReference;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.jeri.BoundServerSocketFactory;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes JERI remote objects callable at the same port as the spaces, under the ID of a space. A client that finds the
- * space thus also finds these objects, even after a restart or a leader change. JERI itself listens on the loopback
- * interface, and connections that start with the JERI header are forwarded to it. In a secured grid, JERI accepts only
- * these forwarded connections. Thread-safe.
+ * Makes the remote objects of JERI, Jini's remote call protocol, reachable on the port that serves the spaces. The
+ * objects are addressed by the ID of a space. A client that finds the space thus also finds these objects, even after a
+ * restart or a leader change. JERI itself listens on the loopback interface, and connections that start with the JERI
+ * header are forwarded to that listener. In a secured grid, JERI accepts only these forwarded connections. Thread-safe.
  */
 public final class JeriGateway {
     /** The bytes {@code Jmux}, with which every JERI connection starts. */
     static final int FIRST_BYTES = 0x4a6d7578;
 
+    private final Identity identity;
     private final TcpServerEndpoint endpoint;
     /** The member of each connection that is being forwarded, by the source address of the forwarding socket. */
     private final Map<SocketAddress, Member> expected = new ConcurrentHashMap<>();
@@ -43,8 +45,9 @@ public final class JeriGateway {
 
     private record Export(Remote object, Exporter exporter) {}
 
-    JeriGateway(boolean isSecured) {
-        endpoint = TcpServerEndpoint.getInstance(GridNetwork.LOOPBACK, 0, null, new GatewaySocketFactory(isSecured));
+    JeriGateway(Identity identity) {
+        this.identity = identity;
+        endpoint = TcpServerEndpoint.getInstance(GridNetwork.LOOPBACK, 0, null, new GatewaySocketFactory(identity));
     }
 
     /** Associates connections from the given address with a member, until the returned action is run. */
@@ -88,16 +91,13 @@ public final class JeriGateway {
      * replicas of the same space.
      */
     private final class GatewaySocketFactory extends BoundServerSocketFactory {
-        private final boolean isSecured;
-
-        GatewaySocketFactory(boolean isSecured) {
-            super(GridNetwork.LOOPBACK);
-            this.isSecured = isSecured;
+        GatewaySocketFactory(Identity identity) {
+            super(GridNetwork.LOOPBACK, identity);
         }
 
         @Override
         public ServerSocket createServerSocket() throws IOException {
-            return isSecured ? new ForwardedOnlyServerSocket() : new ServerSocket();
+            return identity().isMember() ? new ForwardedOnlyServerSocket() : new ServerSocket();
         }
 
         @Override
@@ -122,7 +122,10 @@ public final class JeriGateway {
             earlier.exporter.unexport(true);
         }
         Exporter exporter = JeriExport.on(
-                endpoint, UuidFactory.create(space.getMostSignificantBits(), space.getLeastSignificantBits()), members);
+                endpoint,
+                UuidFactory.create(space.getMostSignificantBits(), space.getLeastSignificantBits()),
+                members,
+                identity);
         TrackerAddress at = JeriReference.place(exporter.export(object));
         open.put(space, new Export(object, exporter));
         jeriAddress = new InetSocketAddress(InetAddress.getLoopbackAddress(), at.port());

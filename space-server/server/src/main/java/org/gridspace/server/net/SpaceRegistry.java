@@ -3,14 +3,16 @@ package org.gridspace.server.net;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.chunk.ChunkService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers the spaces served by one process, along with their shared chunk service and JERI gateway. A client can ask
- * for any of the spaces at any port of the process. Thread-safe.
+ * Registers the spaces served by one process, along with the two components that they share: the service for chunks of
+ * large values, and the {@link JeriGateway}. A client can ask for any of the spaces at any port of the process.
+ * Thread-safe.
  */
 final class SpaceRegistry {
     private final ChunkService chunkService;
@@ -18,10 +20,10 @@ final class SpaceRegistry {
     private final JeriGateway jeriGateway;
     private final Map<UUID, SpaceEventLoop> loops = new ConcurrentHashMap<>();
 
-    SpaceRegistry(ChunkService chunkService, @Nullable MemberCredentials keys) {
+    SpaceRegistry(ChunkService chunkService, Identity identity) {
         this.chunkService = chunkService;
-        this.keys = keys;
-        this.jeriGateway = new JeriGateway(keys != null);
+        this.keys = identity.credentials();
+        this.jeriGateway = new JeriGateway(identity);
     }
 
     /** Returns the member that this host runs as, or null in a grid without credentials. */

@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.chunk.ChunkService;
 import org.gridspace.server.delivery.DirectEventDelivery;
@@ -98,7 +98,7 @@ public final class SpaceServer implements AutoCloseable {
      * managers.
      */
     public static SpaceServer start(SpaceServerConfig config, Polling polling) throws IOException {
-        return start(config, polling, IN_MEMORY, LeadershipListener.NONE, ProcessCredentials.ofProcess());
+        return start(config, polling, IN_MEMORY, LeadershipListener.NONE);
     }
 
     /**
@@ -110,7 +110,7 @@ public final class SpaceServer implements AutoCloseable {
     public static SpaceServer start(
             SpaceServerConfig config, CommandLog.Factory log, LeadershipListener leadershipListener)
             throws IOException {
-        return start(config, Polling.DEFAULT, log, leadershipListener, ProcessCredentials.ofProcess());
+        return start(config, Polling.DEFAULT, log, leadershipListener);
     }
 
     /**
@@ -118,16 +118,13 @@ public final class SpaceServer implements AutoCloseable {
      * process.
      */
     public static SpaceServer start(SpaceServerConfig config, MemberCredentials keys) throws IOException {
-        return start(config, Polling.DEFAULT, IN_MEMORY, LeadershipListener.NONE, keys);
+        return start(config.as(Identity.of(keys)));
     }
 
     private static SpaceServer start(
-            SpaceServerConfig config,
-            Polling polling,
-            CommandLog.Factory log,
-            LeadershipListener leadershipListener,
-            @Nullable MemberCredentials keys)
+            SpaceServerConfig config, Polling polling, CommandLog.Factory log, LeadershipListener leadershipListener)
             throws IOException {
+        MemberCredentials keys = config.identity().credentials();
         EventLoopGroup group = threadFor(config);
         boolean started = false;
         try {
@@ -138,7 +135,7 @@ public final class SpaceServer implements AutoCloseable {
             var space = new SpaceEventLoop(
                     config,
                     group.next(),
-                    new SpaceRegistry(new ChunkService(config.pieces()), keys),
+                    new SpaceRegistry(new ChunkService(config.pieces(), config.identity()), config.identity()),
                     polling,
                     log,
                     port,
@@ -189,7 +186,8 @@ public final class SpaceServer implements AutoCloseable {
     private static TwoPhaseCommitDriver commitDriver(SpaceServerConfig config, int port, SpaceEventLoop loop) {
         String host = GridNetwork.advertised(config.host());
         var reachable = new SpaceAddress(host, port, config.spaceId(), config.name());
-        return new TwoPhaseCommitDriver(reachable, config.host(), loop::submit, config.participants());
+        return new TwoPhaseCommitDriver(
+                reachable, config.host(), loop::submit, config.participants(), config.identity());
     }
 
     private static @Nullable DirectEventDelivery delivery(
@@ -197,7 +195,7 @@ public final class SpaceServer implements AutoCloseable {
         if (!config.callsListeners()) {
             return null;
         }
-        var delivery = new DirectEventDelivery(address, loop::adopted);
+        var delivery = new DirectEventDelivery(address, config.identity(), loop::adopted);
         eventLoop.execute(() -> loop.service().deliverWith(delivery::adopt));
         return delivery;
     }

@@ -2,6 +2,8 @@ package org.gridspace.server.net;
 
 import java.nio.file.Path;
 import java.util.UUID;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.server.transaction.ParticipantAddressStore;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     exited
  * @param pieces the directory for chunks of values that are too large for entries, or null for a temporary directory
  * @param participants stores the address at which external transaction managers reach the space
+ * @param identity the identity with which the server accepts and opens connections; the shorter constructors use the
+ *     default credentials of the process
  */
 public record SpaceServerConfig(
         String name,
@@ -26,7 +30,8 @@ public record SpaceServerConfig(
         ConnectionLimits limits,
         boolean callsListeners,
         @Nullable Path pieces,
-        ParticipantAddressStore participants) {
+        ParticipantAddressStore participants,
+        Identity identity) {
     /** Creates a configuration without direct event delivery and with a temporary chunk directory. */
     public SpaceServerConfig(String name, String host, int port, UUID spaceId, ConnectionLimits limits) {
         this(name, host, port, spaceId, limits, false);
@@ -47,6 +52,20 @@ public record SpaceServerConfig(
             ConnectionLimits limits,
             boolean callsListeners,
             @Nullable Path pieces) {
-        this(name, host, port, spaceId, limits, callsListeners, pieces, ParticipantAddressStore.none());
+        this(
+                name,
+                host,
+                port,
+                spaceId,
+                limits,
+                callsListeners,
+                pieces,
+                ParticipantAddressStore.none(),
+                ProcessCredentials.identity());
+    }
+
+    /** Returns a copy with the given identity. */
+    public SpaceServerConfig as(Identity other) {
+        return new SpaceServerConfig(name, host, port, spaceId, limits, callsListeners, pieces, participants, other);
     }
 }

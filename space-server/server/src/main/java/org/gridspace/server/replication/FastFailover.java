@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * the election timeout.
  *
  * <p>A process that exits for any reason closes its connections, and its port then refuses new ones. A paused, slow or
- * partitioned process does neither, so the election timeout applies in those cases. A false alarm only costs an
- * election. Thread-safe.
+ * partitioned process shows neither sign, so followers detect it only through the election timeout. A false alarm only
+ * costs an election. Thread-safe.
  */
 final class FastFailover extends ServerTransportFilter implements GrpcServices.Customizer {
     private static final Logger LOG = System.getLogger(FastFailover.class.getName());

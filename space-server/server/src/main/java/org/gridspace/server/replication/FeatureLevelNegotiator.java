@@ -8,9 +8,9 @@ import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.server.replication.peers.HostRpc;
 
 /**
- * Raises the feature level of the replicated spaces that this host leads, as soon as all members support the higher
- * level. Every attempt queries all members and needs all replies, because a host may have restarted with an older
- * release. Thread-safe.
+ * Raises the feature level of the replicated spaces that this host leads, as soon as all replica hosts of a space
+ * support the higher level. Every attempt queries all of these hosts and needs all replies, because a host may have
+ * restarted with an older release. Thread-safe.
  */
 final class FeatureLevelNegotiator {
     private static final Logger LOG = System.getLogger(FeatureLevelNegotiator.class.getName());

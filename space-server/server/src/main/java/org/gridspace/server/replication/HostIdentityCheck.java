@@ -26,9 +26,9 @@ import org.gridspace.server.replication.peers.HostStatusMessage;
 
 /**
  * Detects that another process runs with this host's identity, or that the data directory was restored from a backup
- * and has lost data. Each host counts its starts and sends the count to its peers, which remember it. A replica of a
- * shared space is therefore opened only after enough members to form a majority with this host have responded.
- * Thread-safe.
+ * and has lost data. Each host counts its starts and sends the count to its peers, which remember it and can therefore
+ * notice a count that is too low. A replica of a space with several hosts is opened only after a majority of those
+ * hosts, including this host, has responded. Thread-safe.
  */
 final class HostIdentityCheck {
     private static final Logger LOG = System.getLogger(HostIdentityCheck.class.getName());

@@ -32,8 +32,8 @@ import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the log of a space to its Raft group on this host. Writes are submitted to the group's Ratis division
- * directly on the caller's thread. Thread-safe.
+ * Connects the log of a space to its Raft group on this host. Writes are submitted to the group's local server (which
+ * the Ratis library calls a division) directly on the caller's thread. Thread-safe.
  */
 final class HostedRaftGroup implements RatisLog.Group {
     private static final Logger LOG = System.getLogger(HostedRaftGroup.class.getName());
@@ -239,7 +239,7 @@ final class HostedRaftGroup implements RatisLog.Group {
                     .map(HostPeer::of)
                     .toList();
         } catch (IOException e) {
-            LOG.log(Level.TRACE, "the Raft group is not open yet; using the last known members", e);
+            LOG.log(Level.TRACE, "the space's Raft group is not open yet; using the last known list of its hosts", e);
         }
         return known;
     }

@@ -158,8 +158,8 @@ final class PeerEventHandler implements PeerHostCoordinator.LocalHost {
     public void trust(HostedRaftGroup group) {
         LOG.log(
                 Level.WARNING,
-                "space " + group.space() + ": no leader can be elected because too many replicas may have lost data."
-                        + " After comparing with all other hosts, this replica resumes with the"
+                "space " + group.space() + ": no leader could be elected, because too many replicas may have lost data."
+                        + " This replica has compared its data with all other hosts, and now resumes with the"
                         + " data it has. The most recent writes may be lost");
         group.settleDoubt();
         group.open();
@@ -203,7 +203,7 @@ final class PeerEventHandler implements PeerHostCoordinator.LocalHost {
                 } catch (IOException e) {
                     LOG.log(
                             Level.DEBUG,
-                            "cannot remove the marker that flags a replica as possibly out of date; will retry",
+                            "a replica is up to date again, but this host cannot record that in its data directory; will retry",
                             e);
                 }
             }

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Exchanges status with the hosts that share spaces with this host, to learn their current addresses, what happened to
- * a space while a host was down, and whether a host has lost data. Peers are polled before a replica is opened, and for
- * as long as a space has no leader that knows this host's address. Otherwise they are only sent the progress of the
- * local replicas once a minute. Thread-safe.
+ * a space while a host was down, and whether a host has lost data. Peers are polled before a replica is opened. They
+ * are also polled while a space has no leader, or while its leader does not know this host's address. At other times,
+ * this host only sends them the progress of its replicas once a minute. Thread-safe.
  *
  * <p>An address is trusted only if the host itself reports it. Addresses from other hosts or from trackers are only
  * used to search for the host.

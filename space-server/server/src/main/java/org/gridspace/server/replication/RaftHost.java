@@ -47,13 +47,15 @@ import org.gridspace.server.replication.peers.PossiblyStaleReplica;
 import org.gridspace.server.replication.peers.ReplicaSet;
 import org.gridspace.server.replication.ratis.HostEventLoops;
 import org.gridspace.server.replication.ratis.LeadershipVerifier;
+import org.gridspace.server.replication.ratis.LeadershipVerifyingRpc;
 import org.gridspace.server.replication.ratis.PeerAddressUpdater;
-import org.gridspace.server.replication.ratis.ProvingRpc;
-import org.gridspace.server.replication.ratis.RatisProcessGuard;
+import org.gridspace.server.replication.ratis.RatisSideEffectDisabler;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a host's replicas: one Raft server with one port, one data directory and one group per space. Thread-safe. */
+/**
+ * Runs a host's replicas: one Raft server with one port, one data directory and one Raft group per space. Thread-safe.
+ */
 public final class RaftHost implements AutoCloseable, HostServices {
     private static final Logger LOG = System.getLogger(RaftHost.class.getName());
     private static final long POLL_MILLIS = 1_000;
@@ -66,7 +68,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
     private final Parameters parameters;
     private final int port;
     private final @Nullable HostTls tls;
-    private final ProvingRpc.VerifierRegistry proofs = new ProvingRpc.VerifierRegistry();
+    private final LeadershipVerifyingRpc.VerifierRegistry proofs = new LeadershipVerifyingRpc.VerifierRegistry();
     private final Map<UUID, HostedRaftGroup> groups = new ConcurrentHashMap<>();
     private final StoragePreloader preloader;
     private final ReplicaDiscarder discarder;
@@ -91,7 +93,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
         this.port = config.port() != 0 ? config.port() : ports.port(config.address(), directory.port());
         this.properties = RaftSettings.of(config, directory.groups(), port);
         this.parameters = new Parameters();
-        ProvingRpc.listen(parameters, proofs);
+        LeadershipVerifyingRpc.listen(parameters, proofs);
         this.tls = config.keys() == null ? null : new HostTls(config.keys());
         if (tls != null) {
             GrpcConfigKeys.TLS.setConf(parameters, tls.config());
@@ -152,7 +154,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
     private void start() throws IOException {
         try {
             server.start();
-            RatisProcessGuard.stopPauseMonitor(server);
+            RatisSideEffectDisabler.stopPauseMonitor(server);
         } catch (IOException | RuntimeException e) {
             threads.shutdownNow();
             loops.close();
@@ -162,7 +164,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
 
     /** Builds the server on an empty directory; otherwise Ratis would open every group before it has been checked. */
     private RaftServer build() throws IOException {
-        RatisProcessGuard.disableSystemExit();
+        RatisSideEffectDisabler.disableSystemExit();
         Path none = config.directory().resolve("none");
         Files.createDirectories(none);
         RaftServerConfigKeys.setStorageDir(properties, List.of(none.toFile()));
@@ -427,7 +429,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
                     directory.group(group.space()) + " cannot be opened: "
                             + (founding || isNamed
                                     ? e.toString()
-                                    : "this host is not among the members recorded there"),
+                                    : "its list of replica hosts does not include this host"),
                     e);
         }
         if (!reply.isSuccess()) {

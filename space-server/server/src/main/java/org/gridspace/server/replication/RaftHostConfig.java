@@ -2,8 +2,8 @@ package org.gridspace.server.replication;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.replication.disk.DirectoryPathResolver;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +38,14 @@ public record RaftHostConfig(
     /** Resolves the directory to its real path and validates the values. */
     public RaftHostConfig {
         directory = DirectoryPathResolver.of(directory);
-        if (port < 0 || port > 65535 || snapshotLogBytes <= 0 || pipeline < 1 || pipeline > 8) {
-            throw new IllegalArgumentException("value out of range: port " + port + ", snapshotLogBytes "
-                    + snapshotLogBytes + ", pipeline " + pipeline);
+        if (port < 0 || port > 65535) {
+            throw new IllegalArgumentException("port must be from 0 to 65535, but is " + port);
+        } else if (snapshotLogBytes <= 0) {
+            throw new IllegalArgumentException("snapshotLogBytes must be at least 1, but is " + snapshotLogBytes);
+        } else if (pipeline < 1 || pipeline > 8) {
+            throw new IllegalArgumentException(
+                    "pipeline (the number of batches that are replicated at a time) must be from 1 to 8, but is "
+                            + pipeline);
         }
         if (election.toMillis() < 50 || election.toMillis() > 60_000) {
             throw new IllegalArgumentException("election timeout " + election + " is not between 50 ms and 60 s");
@@ -51,7 +56,7 @@ public record RaftHostConfig(
      * Returns the default configuration: loopback interface, any free port, an election timeout of 3 s, and a snapshot
      * after every 64 MiB of log.
      */
-    public static RaftHostConfig in(Path directory, Durability durability) {
+    public static RaftHostConfig in(Path directory, Durability durability, Identity identity) {
         return new RaftHostConfig(
                 directory,
                 "127.0.0.1",
@@ -62,7 +67,7 @@ public record RaftHostConfig(
                 1,
                 FeatureLevel.NEWEST,
                 false,
-                ProcessCredentials.ofProcess());
+                identity.credentials());
     }
 
     /** Returns a copy with another address and port. */

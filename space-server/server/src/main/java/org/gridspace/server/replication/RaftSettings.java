@@ -11,9 +11,12 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 import org.gridspace.server.replication.ratis.BufferedSnapshotChunks;
-import org.gridspace.server.replication.ratis.ProvingRpc;
+import org.gridspace.server.replication.ratis.LeadershipVerifyingRpc;
 
-/** Builds the Ratis properties that differ from the Ratis defaults. The reasons are in {@code docs/internals/log.md}. */
+/**
+ * Builds the settings of Ratis, the Raft library, that differ from its defaults. The reasons are in
+ * {@code docs/internals/log.md}.
+ */
 final class RaftSettings {
     private static final SizeInBytes MEBIBYTE = SizeInBytes.valueOf("1MB");
     private static final int SEGMENTS_IN_HEAP = 64;
@@ -34,7 +37,7 @@ final class RaftSettings {
     }
 
     private static void network(RaftProperties properties, RaftHostConfig config, int port) {
-        properties.set(RaftConfigKeys.Rpc.TYPE_KEY, ProvingRpc.class.getName());
+        properties.set(RaftConfigKeys.Rpc.TYPE_KEY, LeadershipVerifyingRpc.class.getName());
         GrpcConfigKeys.Server.setHost(properties, config.address());
         GrpcConfigKeys.Server.setPort(properties, port);
         RaftServerConfigKeys.Write.setElementLimit(properties, 65536);

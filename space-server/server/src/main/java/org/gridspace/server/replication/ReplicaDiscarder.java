@@ -8,8 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.gridspace.server.replication.disk.HostDirectory;
 
 /**
- * Deletes the files of replicas whose space was destroyed or from which this host was removed. Thread-safe. The host
- * synchronizes on this object, so that it does not create a new replica while the old one's files are being deleted.
+ * Deletes the files of a replica after its space has been destroyed or this host has been removed from the space.
+ * Thread-safe. The host synchronizes on this object, so that it does not create a new replica while the old replica's
+ * files are being deleted.
  */
 final class ReplicaDiscarder {
     private static final System.Logger LOG = System.getLogger(ReplicaDiscarder.class.getName());

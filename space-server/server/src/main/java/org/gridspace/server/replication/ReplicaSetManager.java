@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists, adds and removes the replicas of the spaces that this host leads. All methods block, including while a new
- * replica catches up. They may fail if the leader changes; {@link #of} then shows the resulting members. Thread-safe,
- * but only one change per space may run at a time.
+ * replica catches up. They may fail if the leader changes; {@link #of} then shows which hosts have a replica.
+ * Thread-safe, but only one change per space may run at a time.
  */
 public final class ReplicaSetManager {
     private static final int VOTING_TIMEOUT_SECONDS = 30;

@@ -7,9 +7,9 @@ import org.gridspace.server.engine.command.Command;
 import org.gridspace.wire.Operation;
 
 /**
- * Tracks client information for inspection: names, addresses, disconnect times, and which clients use transactions that
- * are not owned by a session. A client that uses such a transaction is remembered until the transaction ends, even if
- * its session has ended. Confined to the service's thread.
+ * Tracks the client information that inspection tools show: names, addresses and disconnect times. Also tracks which
+ * clients use the transactions that no session owns. A client that uses such a transaction is remembered until the
+ * transaction ends, even if its session has ended. Confined to the service's thread.
  */
 final class ClientMetadataTracker {
     private static final int CLEANUP_SLACK = 1024;

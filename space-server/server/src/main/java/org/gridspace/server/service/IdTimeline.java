@@ -5,9 +5,9 @@ import java.util.function.ToLongFunction;
 import org.gridspace.server.engine.IdCounters;
 
 /**
- * Estimates when an ID was issued, without storing a timestamp per entry. The latest issued IDs are sampled once a
- * second. When there are {@link #MAX_SAMPLES} samples, older ones are thinned out, so the precision is a few seconds after an
- * hour and two minutes after a day. Confined to the service's thread.
+ * Estimates when an ID, such as an entry's, was issued, without storing a timestamp per entry. The latest issued IDs
+ * are sampled once a second. When there are {@link #MAX_SAMPLES} samples, older ones are thinned out, so the precision
+ * is a few seconds after an hour and two minutes after a day. Confined to the service's thread.
  */
 final class IdTimeline {
     private static final int MAX_SAMPLES = 1 << 15;

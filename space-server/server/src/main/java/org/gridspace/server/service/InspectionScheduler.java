@@ -11,14 +11,15 @@ import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.command.InspectionTask;
 import org.gridspace.server.log.CommandLog;
-import org.gridspace.server.memory.HeapBudget;
+import org.gridspace.server.memory.JvmHeapBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs inspection queries in one-millisecond slices between the normal work of the space, with pauses if the space is
- * busy (see {@link InspectionTimeBudget}). After 50 milliseconds in total, a query returns a partial result, unless it is a
- * thorough query, which sets its own limit. Queries run one at a time, and thorough queries run last. Without queries,
- * the only overhead is one ID sample per second. Confined to the service's thread.
+ * Runs inspection queries, such as those of the web console, in one-millisecond slices between the normal work of the
+ * space. Pauses between slices if the space is busy (see {@link InspectionTimeBudget}). After 50 milliseconds in total,
+ * a query returns a partial result. A query that is marked as thorough sets its own time limit instead. Queries run one
+ * at a time, and thorough queries run last. Without queries, the only overhead is that {@link IdTimeline} samples the
+ * latest IDs once a second. Confined to the service's thread.
  */
 final class InspectionScheduler implements InspectionMetadata {
     private static final int STRIDE = 256;
@@ -32,7 +33,7 @@ final class InspectionScheduler implements InspectionMetadata {
 
     private final TimerScheduler timer;
     private final LongSupplier clock;
-    private final HeapBudget heap;
+    private final JvmHeapBudget heap;
     private final IdTimeline timeline = new IdTimeline();
     private final ClientMetadataTracker clients = new ClientMetadataTracker();
     private final ArrayDeque<PendingQuery> quickQueries = new ArrayDeque<>();
@@ -60,7 +61,7 @@ final class InspectionScheduler implements InspectionMetadata {
      *
      * @param clock supplies space time in milliseconds
      */
-    InspectionScheduler(TimerScheduler timer, LongSupplier clock, HeapBudget heap) {
+    InspectionScheduler(TimerScheduler timer, LongSupplier clock, JvmHeapBudget heap) {
         this.timer = timer;
         this.clock = clock;
         this.heap = heap;

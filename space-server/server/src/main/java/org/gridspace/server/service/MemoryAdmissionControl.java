@@ -4,13 +4,13 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.memory.HeapBudget;
+import org.gridspace.server.memory.JvmHeapBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses requests for which the heap has too little free memory. The check happens before a request is appended to the
- * log, so all replicas apply the same commands regardless of their heap sizes. Requests that free memory, or are needed
- * to do so, are always admitted. Confined to the service's thread.
+ * log, so all replicas apply the same commands regardless of their heap sizes. Requests that free memory, and requests
+ * that a client needs in order to free memory, are always admitted. Confined to the service's thread.
  */
 final class MemoryAdmissionControl {
     private static final Logger LOG = System.getLogger(MemoryAdmissionControl.class.getName());
@@ -21,13 +21,13 @@ final class MemoryAdmissionControl {
 
     private static final long MEBIBYTE = 1 << 20;
 
-    private final HeapBudget heapBudget;
+    private final JvmHeapBudget heapBudget;
     private final MemoryEstimator weights = new MemoryEstimator();
     private final MemoryEstimate weight = new MemoryEstimate();
     private long inFlightBytes;
     private boolean warned;
 
-    MemoryAdmissionControl(HeapBudget heapBudget) {
+    MemoryAdmissionControl(JvmHeapBudget heapBudget) {
         this.heapBudget = heapBudget;
     }
 

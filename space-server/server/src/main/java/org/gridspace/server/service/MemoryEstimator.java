@@ -2,7 +2,7 @@ package org.gridspace.server.service;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.HeapSizes;
+import org.gridspace.server.engine.command.HeapChangeSizeEstimator;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
@@ -204,7 +204,7 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
     @Override
     public MemoryEstimate sync(HeapRequest.Sync request, MemoryEstimate sum) {
         HeapStep step = request.step();
-        long bytes = HeapSizes.of(step.changes());
+        long bytes = HeapChangeSizeEstimator.of(step.changes());
         boolean isShort = step.then() instanceof HeapStep.Nothing || step.then() instanceof HeapStep.End;
         return bytes == 0 && isShort ? sum : other(sum, bytes);
     }

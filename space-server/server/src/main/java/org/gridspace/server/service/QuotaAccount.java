@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the resource usage of one member, or of all members together, against the limits of a space. The engine counts
- * applied requests, and this class adds the requests in flight. It queries the engine only when the headroom found by
- * the last query is used up. Confined to the service's thread.
+ * applied requests, and this class adds the requests in flight. This class queries the engine again only when the
+ * remaining quota that the previous query reported is used up. Confined to the service's thread.
  */
 final class QuotaAccount {
     private static final ResourceLimit[] LIMITS = ResourceLimit.values();

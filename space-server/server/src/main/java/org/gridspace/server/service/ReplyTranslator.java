@@ -86,7 +86,8 @@ final class ReplyTranslator {
                             .map(count -> new Reply.Census.Line(count.type(), count.entries()))
                             .toList());
         }
-        throw new IllegalStateException("no reply for " + outcome.getClass());
+        throw new IllegalStateException(
+                "internal error: no reply message is defined for the outcome " + outcome.getClass());
     }
 
     /** Returns the protocol message for an event. */

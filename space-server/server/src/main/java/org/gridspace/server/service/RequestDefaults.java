@@ -6,9 +6,9 @@ import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
 
 /**
- * Fills in the request values that a client leaves to the space: lease durations and the client's own address. This
- * happens before the request is appended to the log, so that a replica running another release cannot choose different
- * values.
+ * Fills in the request values that the space chooses for the client: lease durations and the client's network address.
+ * This happens before the request is appended to the log, so that a replica running another release cannot choose
+ * different values.
  */
 final class RequestDefaults {
     private static final long MAX_SESSION_LEASE_MILLIS = 10 * 60 * 1000L;

@@ -11,7 +11,9 @@ import org.gridspace.wire.Request;
 import org.gridspace.wire.RequestVisitor;
 
 /**
- * Translates the requests of a session into engine commands. An operation is wrapped rather than converted.
+ * Translates the requests of a session into engine commands. Requests that implement {@link Operation}, such as writes
+ * and takes, share one command class that wraps the request. Requests that manage the session or its entry types are
+ * converted to command classes of their own.
  *
  * @param session the session number
  * @param peer the client's address
@@ -111,7 +113,8 @@ record RequestTranslator(long session, String peer) implements RequestVisitor<Co
 
     private static IllegalArgumentException noCommand(Request request) {
         return new IllegalArgumentException(
-                "this request has no engine command: " + request.getClass().getSimpleName());
+                "internal error: cannot convert this request to a command of the space's engine: "
+                        + request.getClass().getSimpleName());
     }
 
     @Override

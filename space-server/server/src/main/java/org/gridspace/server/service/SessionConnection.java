@@ -4,11 +4,14 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.gridspace.insight.Answer;
 import org.gridspace.keys.Member;
+import org.gridspace.server.access.AccessRefusedException;
 import org.gridspace.server.access.AccessRules;
 import org.gridspace.server.access.MemberSessionIds;
+import org.gridspace.server.access.RequestAuthorizer;
 import org.gridspace.server.access.Right;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -55,6 +58,9 @@ public final class SessionConnection {
     /** The member's rights when the session was opened. The connection is closed when they change. */
     private Set<Right> rights = Set.of();
 
+    /** Null until the session is open, and in a grid without credentials. */
+    private @Nullable RequestAuthorizer authorizer;
+
     SessionConnection(SpaceService service, ReplyChannel port) {
         this(service, port, Request::since);
     }
@@ -86,11 +92,11 @@ public final class SessionConnection {
         if (quota != null && state == State.ATTACHED) {
             quota.countRequest(request);
         }
-        String denial = state == State.ATTACHED ? service.denialOf(request, session, member, rights) : null;
-        if (denial == null) {
-            handleAllowed(MemberSessionIds.bound(member, request));
-        } else {
-            refuse(request.sequence(), Refusal.DENIED, denial);
+        try {
+            Request allowed = state == State.ATTACHED && authorizer != null ? authorizer.authorize(request) : request;
+            handleAllowed(MemberSessionIds.bound(member, allowed));
+        } catch (AccessRefusedException e) {
+            refuse(request.sequence(), e.reason(), e.detail());
         }
     }
 
@@ -125,8 +131,12 @@ public final class SessionConnection {
         Command command = new IdempotentCommand.RenewSession(session);
         try {
             if (!request.text().isEmpty()) {
-                command = new ServiceCommand.SetAccess(
-                        AccessRules.parse(request.text()).text());
+                AccessRules rules = AccessRules.parse(request.text());
+                if (rules.namesLenders() && service.version() < FeatureLevel.JOB_PROTECTION) {
+                    refuse(sequence, Refusal.BAD_REQUEST, "upgrade all hosts of the space before you add lenders");
+                    return;
+                }
+                command = new ServiceCommand.SetAccess(rules.text());
             }
         } catch (IllegalArgumentException e) {
             refuse(sequence, Refusal.BAD_REQUEST, "the access rules are invalid");
@@ -137,7 +147,7 @@ public final class SessionConnection {
                 counted(
                         command,
                         (outcome, now) -> port.send(
-                                new Reply.AccessIs(sequence, service.permits().text()))));
+                                new Reply.AccessIs(sequence, service.permits().textFor(port.newestVersion())))));
     }
 
     private void handleAllowed(Request request) throws WireFormatException {
@@ -166,7 +176,8 @@ public final class SessionConnection {
             return;
         }
         if (request instanceof PieceRequest) {
-            throw new WireFormatException("chunk requests require a chunk connection");
+            throw new WireFormatException(
+                    "data chunks must be transferred on a connection of their own, not on a session's connection");
         }
         Command command = request.accept(translator);
         if (opens) {
@@ -321,9 +332,7 @@ public final class SessionConnection {
      */
     private boolean mayReceive(Completions.Event event) {
         Member member = port.member();
-        return member == null
-                || service.permits().isHost(member)
-                || rights.contains(Right.NOTIFY) && (event.entry() == null || rights.contains(Right.READ));
+        return member == null || service.permits().isHost(member) || authorizer != null && authorizer.mayReceive(event);
     }
 
     /** Sends the space's protocol version if both the space and the client support more than the oldest version. */
@@ -379,7 +388,10 @@ public final class SessionConnection {
                 attachment = opened.attachment();
                 translator = new RequestTranslator(session, port.peer());
                 Member member = port.member();
-                rights = member == null ? rights : service.permits().of(member);
+                if (member != null) {
+                    rights = service.permits().of(member);
+                    authorizer = service.authorizer(session, member, rights);
+                }
                 leaseMillis = opened.leaseMillis();
                 renewedAtMillis = now;
                 service.attach(session, this);

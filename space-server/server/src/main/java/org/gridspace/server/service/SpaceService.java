@@ -9,35 +9,33 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.keys.Member;
-import org.gridspace.server.access.RequiredRights;
+import org.gridspace.server.access.RequestAuthorizer;
 import org.gridspace.server.access.Right;
 import org.gridspace.server.access.SpaceAccessControl;
+import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
-import org.gridspace.server.engine.command.EffectHandler;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SpaceTime;
+import org.gridspace.server.engine.command.TransactionCallHandler;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.log.CommandLog;
-import org.gridspace.server.memory.HeapBudget;
-import org.gridspace.wire.Operation;
-import org.gridspace.wire.Request;
+import org.gridspace.server.memory.JvmHeapBudget;
 import org.gridspace.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one replica of a space and connects its engine to the log. Stamps commands with space time, delivers each
- * outcome to the connection of its session, and submits a tick when the engine's next deadline is due. Confined to one
- * thread.
+ * Runs one replica of a space and connects its engine to the log. Adds a timestamp to each command, delivers each
+ * command's outcome to the connection of the requesting session, and submits a command that advances the time when the
+ * engine's next deadline is due. Confined to one thread.
  */
 public final class SpaceService {
     /** The lease duration used when the client leaves the choice to the server: 24 hours, in milliseconds. */
@@ -75,12 +73,15 @@ public final class SpaceService {
     private @Nullable Runnable cancelAlarm;
     private boolean isTickInFlight;
     private long applyingAtMillis;
-    private EffectHandler effectHandler = EffectHandler.none();
+    private TransactionCallHandler effectHandler = TransactionCallHandler.none();
     private @Nullable Consumer<Completions.Adoption> adopter;
     private final List<Completions.Event> eventsWhileAttaching = new ArrayList<>();
     private boolean attaching;
     private final SpaceAccessControl permits;
     private QuotaEnforcer quotas;
+
+    /** Null until a member connects in the current term. */
+    private RequestAuthorizer.@Nullable Factory authorizers;
 
     /**
      * Creates a service for an empty space in a grid without credentials.
@@ -108,7 +109,7 @@ public final class SpaceService {
             TimerScheduler timer,
             LeadershipListener leadershipListener,
             SpaceAccessControl permits) {
-        this(engineFactory, log, clocks, timer, leadershipListener, permits, HeapBudget.ofThisProcess());
+        this(engineFactory, log, clocks, timer, leadershipListener, permits, JvmHeapBudget.ofThisProcess());
     }
 
     SpaceService(
@@ -118,7 +119,7 @@ public final class SpaceService {
             TimerScheduler timer,
             LeadershipListener leadershipListener,
             SpaceAccessControl permits,
-            HeapBudget room) {
+            JvmHeapBudget room) {
         this.permits = permits;
         this.admission = new MemoryAdmissionControl(room);
         this.inspections = new InspectionScheduler(timer, this::nowMillis, room);
@@ -150,19 +151,12 @@ public final class SpaceService {
         return permits;
     }
 
-    /**
-     * Returns the reason for denying a request, or null if it is allowed. A repeated request that was already executed
-     * gets its original reply, even if the member has lost the right since.
-     */
-    @Nullable
-    String denialOf(Request request, long session, Member member, Set<Right> rights) {
-        // A scoped session has its own type IDs and can access only its task's job.
-        Right missing = RequiredRights.missing(
-                request, rights, type -> engine.isScoped(session) ? EntryType.ANY : engine.type(type));
-        boolean isRepeated = missing != null
-                && request instanceof Operation
-                && usage.isDone(new Command.Origin(session, request.sequence()));
-        return missing == null || isRepeated ? null : permits.refusal(member, missing);
+    /** Returns the authorizer for a member's session, which must exist. */
+    RequestAuthorizer authorizer(long session, Member member, Set<Right> rights) {
+        if (authorizers == null) {
+            authorizers = new RequestAuthorizer.Factory(permits, this::nowMillis);
+        }
+        return authorizers.create(member, rights, new SessionView(engine, session));
     }
 
     /** Returns whether a session is the scoped session of a task. */
@@ -184,7 +178,7 @@ public final class SpaceService {
      * Sets the handler for the engine's side effects. It first receives the effects that an earlier handler left
      * unfinished.
      */
-    public void performWith(EffectHandler newPerformer) {
+    public void performWith(TransactionCallHandler newPerformer) {
         effectHandler = newPerformer;
         redeliver();
     }
@@ -375,6 +369,7 @@ public final class SpaceService {
     private void begin() {
         leads = true;
         admission.reset();
+        authorizers = null;
         quotas = new QuotaEnforcer(permits, usage, timer, this::nowMillis);
         clock = clocks.apply(engine.nowMillis());
         long mine = ++leadershipEpoch;

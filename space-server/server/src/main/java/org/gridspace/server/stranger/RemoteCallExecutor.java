@@ -16,8 +16,8 @@ import org.gridspace.common.DaemonThreads;
 
 /**
  * Runs calls to untrusted remote services on a bounded thread pool. Only a few calls per service run concurrently, so
- * an unresponsive service cannot delay the others for long. Each call has a deadline, after which its thread is
- * interrupted. Thread-safe.
+ * an unresponsive service cannot delay calls to other services for long. Each call has a deadline, after which its
+ * thread is interrupted. Thread-safe.
  */
 public final class RemoteCallExecutor implements AutoCloseable {
     private static final Logger LOG = System.getLogger(RemoteCallExecutor.class.getName());
@@ -129,7 +129,10 @@ public final class RemoteCallExecutor implements AutoCloseable {
         try {
             work.run();
         } catch (RuntimeException | LinkageError e) {
-            LOG.log(Level.ERROR, "a call to a remote service failed unexpectedly", e);
+            LOG.log(
+                    Level.ERROR,
+                    "the space's call to a transaction manager, transaction participant or event listener failed unexpectedly",
+                    e);
         }
     }
 

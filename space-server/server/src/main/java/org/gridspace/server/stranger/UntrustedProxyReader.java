@@ -14,9 +14,10 @@ import net.jini.jeri.BasicObjectEndpoint;
 import net.jini.jeri.tcp.TcpEndpoint;
 import org.gridspace.client.RelayedManager;
 import org.gridspace.client.SpaceAddress;
+import org.gridspace.client.SpaceTransactions;
 import org.gridspace.jeri.ProxyFilter;
 import org.gridspace.keys.GridSockets;
-import org.gridspace.keys.ProcessCredentials;
+import org.gridspace.keys.Identity;
 
 /**
  * Safely deserializes proxies for transaction managers, participants and listeners that clients have sent. No code is
@@ -25,13 +26,15 @@ import org.gridspace.keys.ProcessCredentials;
  */
 public final class UntrustedProxyReader {
     private final HostPolicy rule;
+    private final Identity identity;
 
     /** Checks whether a host may be called. */
     private interface HostPolicy {
         void check(String host) throws IOException;
     }
 
-    private UntrustedProxyReader(HostPolicy rule) {
+    private UntrustedProxyReader(HostPolicy rule, Identity identity) {
+        this.identity = identity;
         this.rule = rule;
     }
 
@@ -39,20 +42,20 @@ public final class UntrustedProxyReader {
      * Returns a reader for a space that listens on the given address. A space on a loopback address accepts only
      * proxies for this machine.
      */
-    public static UntrustedProxyReader forSpaceOn(String host) {
+    public static UntrustedProxyReader forSpaceOn(String host, Identity identity) {
         return isLoopback(host)
-                ? new UntrustedProxyReader(UntrustedProxyReader::requireThisMachine)
-                : new UntrustedProxyReader(any -> {});
+                ? new UntrustedProxyReader(UntrustedProxyReader::requireThisMachine, identity)
+                : new UntrustedProxyReader(any -> {}, identity);
     }
 
     /**
      * Returns a reader for proxies sent by the client at the given address. It accepts only proxies that point back to
      * that client's machine.
      */
-    public static UntrustedProxyReader forClientAt(String peer) {
+    public static UntrustedProxyReader forClientAt(String peer, Identity identity) {
         return isLoopback(peer)
-                ? new UntrustedProxyReader(UntrustedProxyReader::requireThisMachine)
-                : new UntrustedProxyReader(host -> requireSame(host, peer));
+                ? new UntrustedProxyReader(UntrustedProxyReader::requireThisMachine, identity)
+                : new UntrustedProxyReader(host -> requireSame(host, peer), identity);
     }
 
     private static boolean isLoopback(String host) {
@@ -72,7 +75,9 @@ public final class UntrustedProxyReader {
 
     private static void requireSame(String host, String peer) throws IOException {
         if (!InetAddress.getByName(host).equals(InetAddress.getByName(peer))) {
-            throw new InvalidObjectException(host + " is not the address of the client that sent the proxy");
+            throw new InvalidObjectException(
+                    host
+                            + " is not the address of the client that sent the proxy; the space calls back only to that address");
         }
     }
 
@@ -119,7 +124,7 @@ public final class UntrustedProxyReader {
         protected Object resolveObject(Object read) throws IOException {
             if (read instanceof TcpEndpoint endpoint) {
                 rule.check(endpoint.getHost());
-                if (ProcessCredentials.ofProcess() != null && endpoint.getSocketFactory() == null) {
+                if (identity.isMember() && endpoint.getSocketFactory() == null) {
                     requireThisMachine(endpoint.getHost()); // unencrypted calls must not leave this machine
                 }
             } else if (read instanceof SpaceAddress space) {
@@ -130,6 +135,10 @@ public final class UntrustedProxyReader {
                 endpoints.add(object.getObjectIdentifier() + "@" + end(object));
             } else if (read instanceof BasicInvocationHandler handler) {
                 return GuardedHandler.of(handler);
+            } else if (read instanceof GridSockets sockets) {
+                return sockets.as(identity);
+            } else if (read instanceof SpaceTransactions manager) {
+                return new SpaceTransactions(manager.address(), identity);
             }
             return read;
         }
@@ -139,7 +148,8 @@ public final class UntrustedProxyReader {
                     && (endpoint.getSocketFactory() == null || endpoint.getSocketFactory() instanceof GridSockets)) {
                 return endpoint.getHost() + ":" + endpoint.getPort();
             }
-            throw new InvalidObjectException("the proxy does not use a plain TCP endpoint");
+            throw new InvalidObjectException(
+                    "the space cannot call this remote object: the proxy does not use a plain TCP endpoint");
         }
 
         private String name(Object proxy) {

@@ -6,26 +6,27 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.jeri.BoundServerSocketFactory;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberServerSocket;
-import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates server sockets that accept no connections until all participants have been exported again. A manager that
- * finds its participant missing would assume that the participant has already committed the transaction. Each space has
- * its own instance and does not share the port with other spaces. Thread-safe.
+ * Creates server sockets that accept no connections until all of the space's transaction participants have been
+ * exported again after a restart. A transaction manager that finds its participant missing would assume that the
+ * participant has already committed the transaction. Each space has its own instance and does not share the port with
+ * other spaces. Thread-safe.
  */
 final class DeferredAcceptSocketFactory extends BoundServerSocketFactory {
     private final CountDownLatch complete = new CountDownLatch(1);
     private volatile @Nullable ServerSocket latest;
 
-    DeferredAcceptSocketFactory(String host) {
-        super(host);
+    DeferredAcceptSocketFactory(String host, Identity identity) {
+        super(host, identity);
     }
 
     @Override
     public ServerSocket createServerSocket() throws IOException {
-        var socket = new MemberServerSocket(ProcessCredentials.ofProcess(), null) {
+        var socket = new MemberServerSocket(identity().credentials(), null) {
             @Override
             public Socket accept() throws IOException {
                 try {

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Caches the serialized proxies that were recently received for each transaction manager. Several clients may relay
- * calls to the same manager, and only a call reveals which of them are still alive. Thread-safe.
+ * Caches the serialized proxies that were recently received for each transaction manager. A proxy may reach its manager
+ * through the client that sent it. Several proxies are kept per manager, because only a call reveals which of those
+ * clients are still alive. Thread-safe.
  */
 final class ManagerProxyCache {
     private static final int MAX_MANAGERS = 1024;

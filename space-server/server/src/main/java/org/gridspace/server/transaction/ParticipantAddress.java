@@ -9,9 +9,10 @@ import org.gridspace.vocabulary.ChunkHash;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of a space's transaction participants. They share one port, and each has an object ID derived from its
- * manager's name and a secret. Only the port and the secret therefore need to be persisted, and knowing a manager is
- * not enough to guess its participant's ID.
+ * The network address of the remote objects (participants) through which external transaction managers call a space.
+ * The participants share one port, and each has an object ID derived from its manager's name and a secret. Only the
+ * port and the secret therefore need to be persisted, and the name of a manager is not enough to guess the ID of its
+ * participant.
  *
  * @param port the port, or 0 if none has been chosen yet
  * @param secret 32 hexadecimal digits

@@ -50,7 +50,7 @@ final class ParticipantEndpoint implements TransactionParticipant {
     private int prepare(long id, boolean commit) throws UnknownTransactionException, RemoteException {
         if (!(outcome(new TwoPhaseCommitCommand.PrepareForeign(manager, id, commit))
                 instanceof Outcome.Promised promised)) {
-            throw new RemoteException("the space did not return a vote for the transaction");
+            throw new RemoteException("the space did not answer whether it can commit the transaction");
         }
         return switch (promised.vote()) {
             case PREPARED -> PREPARED;

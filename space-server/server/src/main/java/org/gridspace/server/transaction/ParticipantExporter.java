@@ -15,21 +15,23 @@ import net.jini.jeri.tcp.TcpServerEndpoint;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.jeri.BoundServerSocketFactory;
 import org.gridspace.jeri.GuardedExport;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.stranger.ProxyRejectedException;
 
 /**
- * Exports one transaction participant per external manager, at the same address as before the last restart.
- * Thread-safe.
+ * Exports the remote objects (participants) through which external transaction managers call the space, one for each
+ * manager. A participant keeps its address across restarts. Thread-safe.
  */
 final class ParticipantExporter {
     private static final Logger LOG = System.getLogger(ParticipantExporter.class.getName());
     /** The manager argument of these calls may be of any class and is ignored. */
-    private static final GuardedExport EXPORT =
-            new GuardedExport(Set.of("prepare", "commit", "abort", "prepareAndCommit")::contains, null);
+    private static final Set<String> METHODS = Set.of("prepare", "commit", "abort", "prepareAndCommit");
 
     private static final int MAX_MANAGERS = 4096;
 
     private final String host;
+    private final Identity identity;
+    private final GuardedExport export;
     private final CommandSubmitter port;
     private final ParticipantAddressStore addressStore;
     private final Map<String, ExportedParticipant> posts = new HashMap<>();
@@ -42,18 +44,20 @@ final class ParticipantExporter {
     /** An exported participant. The object itself is referenced here because the exporter holds it only weakly. */
     private record ExportedParticipant(ParticipantEndpoint post, Exporter exporter, TransactionParticipant proxy) {}
 
-    ParticipantExporter(String host, CommandSubmitter port, ParticipantAddressStore addressStore) {
+    ParticipantExporter(String host, CommandSubmitter port, ParticipantAddressStore addressStore, Identity identity) {
+        this.identity = identity;
+        this.export = new GuardedExport(METHODS::contains, null, identity);
         this.host = host;
         this.port = port;
         this.addressStore = addressStore;
         this.address = ParticipantAddress.of(addressStore.load());
-        this.sockets = new DeferredAcceptSocketFactory(host);
+        this.sockets = new DeferredAcceptSocketFactory(host, identity);
         this.endpoint = endpoint(host, address.port(), sockets);
     }
 
-    private static TcpServerEndpoint endpoint(String host, int port, DeferredAcceptSocketFactory sockets) {
+    private TcpServerEndpoint endpoint(String host, int port, DeferredAcceptSocketFactory sockets) {
         return TcpServerEndpoint.getInstance(
-                GridNetwork.advertised(host), port, BoundServerSocketFactory.localClientSockets(), sockets);
+                GridNetwork.advertised(host), port, BoundServerSocketFactory.localClientSockets(identity), sockets);
     }
 
     /**
@@ -100,7 +104,7 @@ final class ParticipantExporter {
 
     private TransactionParticipant export(String manager) throws ExportException {
         var post = new ParticipantEndpoint(manager, port);
-        Exporter exporter = EXPORT.on(endpoint, address.identityFor(manager));
+        Exporter exporter = export.on(endpoint, address.identityFor(manager));
         TransactionParticipant proxy;
         try {
             proxy = (TransactionParticipant) exporter.export(post);
@@ -114,9 +118,9 @@ final class ParticipantExporter {
                             + " use. Using another port; the space will poll the managers"
                             + " for the outcome of earlier transactions");
             address = address.at(0);
-            sockets = new DeferredAcceptSocketFactory(host);
+            sockets = new DeferredAcceptSocketFactory(host, identity);
             endpoint = endpoint(host, 0, sockets);
-            exporter = EXPORT.on(endpoint, address.identityFor(manager));
+            exporter = export.on(endpoint, address.identityFor(manager));
             proxy = (TransactionParticipant) exporter.export(post);
         }
         posts.put(manager, new ExportedParticipant(post, exporter, proxy));

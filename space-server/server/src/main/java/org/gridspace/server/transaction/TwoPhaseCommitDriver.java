@@ -20,7 +20,8 @@ import net.jini.core.transaction.server.TransactionParticipant;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceTransactions;
 import org.gridspace.common.Backoff;
-import org.gridspace.server.engine.command.EffectHandler;
+import org.gridspace.keys.Identity;
+import org.gridspace.server.engine.command.TransactionCallHandler;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.stranger.ProxyRejectedException;
@@ -31,11 +32,10 @@ import org.gridspace.vocabulary.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the two-phase commit calls to external transaction managers and participants on behalf of a space. Each effect
- * is performed at least once, and its result is submitted as a command. Thread-safe; {@link #perform} returns
- * immediately.
+ * Makes the two-phase commit calls to external transaction managers and participants on behalf of a space. Each call is
+ * made at least once, and its result is submitted as a command. Thread-safe; {@link #perform} returns immediately.
  */
-public final class TwoPhaseCommitDriver implements EffectHandler, AutoCloseable {
+public final class TwoPhaseCommitDriver implements TransactionCallHandler, AutoCloseable {
     private static final Logger LOG = System.getLogger(TwoPhaseCommitDriver.class.getName());
     private static final int MAX_CACHED_PROXIES = 1024;
     private static final int PREPARE_ATTEMPTS = 4;
@@ -66,13 +66,15 @@ public final class TwoPhaseCommitDriver implements EffectHandler, AutoCloseable 
      * @param host the address for callbacks; if it is a loopback address, no other machine is called
      * @param port receives the results
      * @param place stores the address at which external managers reach the space's participants
+     * @param identity the identity with which managers and participants are called
      */
-    public TwoPhaseCommitDriver(SpaceAddress space, String host, CommandSubmitter port, ParticipantAddressStore place) {
+    public TwoPhaseCommitDriver(
+            SpaceAddress space, String host, CommandSubmitter port, ParticipantAddressStore place, Identity identity) {
         this.port = port;
-        this.reader = UntrustedProxyReader.forSpaceOn(host);
-        this.participants = new ParticipantExporter(host, port, place);
+        this.reader = UntrustedProxyReader.forSpaceOn(host, identity);
+        this.participants = new ParticipantExporter(host, port, place, identity);
         this.executor = new RemoteCallExecutor("transactions-" + space.name());
-        this.ownManager = new SpaceTransactions(space);
+        this.ownManager = new SpaceTransactions(space, identity);
     }
 
     @Override
@@ -88,7 +90,7 @@ public final class TwoPhaseCommitDriver implements EffectHandler, AutoCloseable 
         } catch (ExportException e) {
             LOG.log(
                     Level.WARNING,
-                    "Cannot export the participants for external transaction"
+                    "Cannot open the endpoint for calls from external transaction"
                             + " managers; the space will poll the managers instead",
                     e);
         }
@@ -145,7 +147,9 @@ public final class TwoPhaseCommitDriver implements EffectHandler, AutoCloseable 
         } else if (problem instanceof RemoteException) {
             reason = Refusal.UNREACHABLE;
         } else if (!(problem instanceof CannotJoinException)) {
-            LOG.log(Level.WARNING, "Cannot join a transaction: " + problem.toString());
+            LOG.log(
+                    Level.WARNING,
+                    "The space cannot join a transaction of an external transaction manager: " + problem.toString());
         }
         return new TwoPhaseCommitCommand.EnlistFailed(transaction, reason, text(problem));
     }
@@ -169,7 +173,8 @@ public final class TwoPhaseCommitDriver implements EffectHandler, AutoCloseable 
     /** Asks a manager for the state of a transaction, trying its known proxies until one responds. */
     private TwoPhaseCommitCommand.ManagerReply answer(TransactionEffect.Ask ask, Attempt attempt) throws Exception {
         String name = manager(ask.manager()).name();
-        var silent = new RemoteException("no proxy for the transaction manager is known");
+        var silent =
+                new RemoteException("the space cannot call the transaction manager, because it has no proxy for it");
         for (byte[] way : managerProxies.candidates(name, ask.manager())) {
             attempt.failed = () -> managerProxies.demote(name, way);
             try {

@@ -49,7 +49,7 @@ class AccessRulesTest {
                 "ada read entries=-5 * | '-5' is not a valid value for entries",
                 "ada read entries = 5 * | limits must come before the space names",
                 "ada read render entries=5 | limits must come before the space names",
-                "ada read rate=0 * | remove the rights instead",
+                "ada read rate=0 * | use a value of at least 1",
                 "ada read rate=1 rate=2 * | 'rate' is given twice",
                 "in all read * | 'in all' can only set limits",
                 "ada entries=5 * | no line of the access rules grants a right",

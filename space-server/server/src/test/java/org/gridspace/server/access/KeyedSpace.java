@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.session.ClientEnvironment;
-import org.gridspace.client.session.SpaceRoutes;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
@@ -41,19 +41,13 @@ final class KeyedSpace {
         return admin;
     }
 
-    /** Uses this member's credentials for all sessions that are opened from now on. */
-    void become(MemberCredentials member) {
-        SpaceRoutes.registerSimulated(id, new ClientEnvironment() {
-            @Override
-            public MemberCredentials credentials() {
-                return member;
-            }
-        });
+    /** Returns a proxy that acts as the given member. */
+    RemoteSpace proxy(MemberCredentials member) {
+        return new RemoteSpace(server.address(), null, Identity.of(member));
     }
 
     SpaceClient connect(MemberCredentials member) throws IOException {
-        become(member);
-        return closing(SpaceClient.connect(server.address()));
+        return closing(SpaceClient.connect(server.address(), Identity.of(member)));
     }
 
     <T extends AutoCloseable> T closing(T thing) {
@@ -66,6 +60,5 @@ final class KeyedSpace {
             each.close();
         }
         server.close();
-        SpaceRoutes.unregisterSimulated(id);
     }
 }

@@ -13,7 +13,6 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
@@ -83,8 +82,7 @@ class LimitsTest {
     @Test
     void bytes_beyondTheLimit_areRefusedWhileLessStillFits() throws Exception {
         limit("role user bytes=1m");
-        var large = new TaskEntry();
-        large.task = new byte[600 << 10];
+        var large = new Note("x".repeat(600 << 10), 1);
         done(ada.write(large, LONG));
         assertRefused(ada.write(large, LONG), "ada (user)", "bytes=1048576");
         assertThat(written(ada, 10)).isEqualTo(10);
@@ -118,7 +116,7 @@ class LimitsTest {
     @Test
     void registrations_beyondTheLimit_areRefusedUntilOneEnds() throws Exception {
         limit("ada registrations=1");
-        var space = new RemoteSpace(keyed.address());
+        RemoteSpace space = keyed.proxy(adasKeys);
         keyed.closing(space.client());
         var first = space.notify(ANY, null, event -> {}, LONG, null);
         assertThatThrownBy(() -> space.notify(ANY, null, event -> {}, LONG, null))

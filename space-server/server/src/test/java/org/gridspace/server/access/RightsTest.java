@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jini.core.transaction.TransactionFactory;
+import org.gridspace.client.Held;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLocks;
@@ -27,8 +28,8 @@ import org.gridspace.client.piece.BlobOutputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.LaterTaskEntry;
-import org.gridspace.job.ResultEntry;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RightsTest {
     private static final long LONG = 600_000;
     private static final Note ANY = new Note();
+    private static final UUID JOB = JobScenario.newJob();
 
     @TempDir
     private Path folder;
@@ -69,9 +71,9 @@ class RightsTest {
         keyed.close();
     }
 
-    private void allowAllBut(Right missing) throws Exception {
+    private void allowAllBut(Right... missing) throws Exception {
         String rights = Arrays.stream(Right.values())
-                .filter(right -> right != missing)
+                .filter(right -> !List.of(missing).contains(right))
                 .map(Right::toString)
                 .collect(Collectors.joining(" "));
         admin.onlooker()
@@ -98,10 +100,10 @@ class RightsTest {
                         "notify read",
                         space -> space.registerForAvailabilityEvent(List.of(ANY), null, true, event -> {}, LONG, null)),
                 Map.entry("transactions", space -> commit(space)),
-                Map.entry("write submit-jobs", space -> space.write(new JobEntry(), null, LONG)),
-                Map.entry("write run-jobs", space -> space.write(new ResultEntry(), null, LONG)),
+                Map.entry("write submit-jobs", space -> space.write(JobEntry.template(JOB), null, LONG)),
+                Map.entry("write submit-jobs run-jobs", space -> openScope(space.client())),
                 Map.entry(
-                        "read write take transactions run-jobs",
+                        "read write take transactions",
                         space -> space.client()
                                 .takeHeld(new LaterTaskEntry(), 0, LONG)
                                 .future()
@@ -114,8 +116,17 @@ class RightsTest {
                                 .get()));
     }
 
+    private static Object openScope(SpaceClient client) throws Exception {
+        QueuedTaskEntry task = JobScenario.task(JobScenario.newJob(), 0);
+        client.write(task, LONG).get();
+        Held<QueuedTaskEntry> held =
+                client.takeHeld(task, 0, LONG).future().get().orElseThrow();
+        held.openScope("job", LONG).get().close();
+        return held;
+    }
+
     private static Object commit(RemoteSpace space) throws Exception {
-        var created = TransactionFactory.create(new SpaceTransactions(space.address()), LONG);
+        var created = TransactionFactory.create(new SpaceTransactions(space.address(), space.identity()), LONG);
         created.transaction.commit();
         return created;
     }
@@ -123,11 +134,11 @@ class RightsTest {
     @Test
     void eachRight_takenAwayAlone_failsExactlyWhatNeedsIt() throws Exception {
         start("127.0.0.2");
-        keyed.become(ada);
+
         for (Right missing : Right.values()) {
             for (Map.Entry<String, Deed> deed : deeds().entrySet()) {
                 allowAllBut(missing);
-                var space = new RemoteSpace(keyed.address());
+                RemoteSpace space = keyed.proxy(ada);
                 if (List.of(deed.getKey().split(" ")).contains(missing.toString())) {
                     assertThatThrownBy(() -> deed.getValue().on(space), "%s without %s", deed.getKey(), missing)
                             .hasMessageContaining("ada (user) lacks the right '" + missing + "' in the space render");
@@ -165,8 +176,8 @@ class RightsTest {
     @Test
     void threads_thatReadAndWriteOneConnectionAtOnce_allGetTheirAnswers() throws Exception {
         start("127.0.0.2");
-        keyed.become(ada);
-        var space = new RemoteSpace(keyed.address());
+
+        RemoteSpace space = keyed.proxy(ada);
         keyed.closing(space.client());
         Callable<Integer> thread = () -> {
             int taken = 0;
@@ -186,7 +197,9 @@ class RightsTest {
     @Test
     void client_withoutKeys_isToldToJoin() throws Exception {
         start("127.0.0.1");
-        assertThatThrownBy(() -> keyed.connect(null).census().get(2, MINUTES))
+        assertThatThrownBy(() -> SpaceClient.connect(keyed.address(), Identity.ANONYMOUS)
+                        .census()
+                        .get(2, MINUTES))
                 .hasMessageContaining("gridspace join HOST TOKEN");
     }
 
@@ -197,13 +210,17 @@ class RightsTest {
         SpaceClient client = keyed.connect(ada);
         var bytes = new byte[6 << 20];
         new Random(1).nextBytes(bytes);
-        var task = new TaskEntry();
+        var task = QueuedTaskEntry.template(JOB);
         task.task = bytes;
         Stream.of(client.write(task, LONG), client.write(task, LONG)).forEach(CompletableFuture::join);
-        assertThat(client.take(new TaskEntry(), 0).future().get(2, MINUTES).orElseThrow().task)
+        assertThat(client.take(QueuedTaskEntry.template(JOB), 0)
+                        .future()
+                        .get(2, MINUTES)
+                        .orElseThrow()
+                        .task)
                 .isEqualTo(bytes);
         BlobReference stored = store(client, bytes);
-        allowAllBut(Right.WRITE);
+        allowAllBut(Right.WRITE, Right.RUN_JOBS);
         try (InputStream in = client.pieces().read(stored)) {
             assertThat(in.readAllBytes()).isEqualTo(bytes);
         }

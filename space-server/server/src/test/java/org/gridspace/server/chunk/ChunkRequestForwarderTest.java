@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.client.session.Endpoint;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -55,7 +56,7 @@ class ChunkRequestForwarderTest {
 
     private ChunkConnection open(Endpoint to) throws IOException {
         opened++;
-        return ChunkConnection.openBetweenHosts(to);
+        return ChunkConnection.openBetweenHosts(to, Identity.ANONYMOUS);
     }
 
     private String say(ChunkConnection line) throws IOException {

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.client.session.Endpoint;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -49,7 +50,7 @@ class ChunkServiceTest {
     @Test
     void ask_folderThrowsWhatNobodyExpects_isRefusedWithTheReason() throws Exception {
         Path unwritable = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/pieces");
-        try (ChunkService desk = new ChunkService(unwritable);
+        try (ChunkService desk = new ChunkService(unwritable, Identity.ANONYMOUS);
                 ChunkService.Session visitor = desk.openClientSession(List::of)) {
             assertRefused(
                     ask(visitor, new PieceRequest.Put(1, NAME, SOME)).get(),
@@ -60,7 +61,7 @@ class ChunkServiceTest {
 
     @Test
     void ask_deskIsClosed_sendsTheClientToAnotherHost() throws Exception {
-        ChunkService desk = new ChunkService(folder);
+        ChunkService desk = new ChunkService(folder, Identity.ANONYMOUS);
         ChunkService.Session visitor = desk.openClientSession(List::of);
         desk.close();
         assertRefused(
@@ -74,7 +75,7 @@ class ChunkServiceTest {
         away.close();
         Endpoint place =
                 new Endpoint("127.0.0.1", away.address().port(), away.address().spaceId(), "away");
-        try (ChunkService desk = new ChunkService(folder);
+        try (ChunkService desk = new ChunkService(folder, Identity.ANONYMOUS);
                 ChunkService.Session visitor = desk.openClientSession(() -> List.of(place));
                 ChunkService.Session alone = desk.openClientSession(List::of)) {
             assertRefused(
@@ -90,7 +91,7 @@ class ChunkServiceTest {
     @Test
     void ask_allClientsWaitForOtherHosts_hostsAreAnswered() throws Exception {
         var released = new CountDownLatch(1);
-        try (ChunkService desk = new ChunkService(folder);
+        try (ChunkService desk = new ChunkService(folder, Identity.ANONYMOUS);
                 ChunkService.Session host = desk.openHostSession()) {
             List<CompletableFuture<Reply>> waiting = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
@@ -120,10 +121,10 @@ class ChunkServiceTest {
                 new SpaceServerConfig("new", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         Endpoint place = new Endpoint(
                 "127.0.0.1", other.address().port(), other.address().spaceId(), "new");
-        try (ChunkService desk = new ChunkService(folder);
+        try (ChunkService desk = new ChunkService(folder, Identity.ANONYMOUS);
                 ChunkService.Session before = desk.openClientSession(List::of);
                 ChunkService.Session after = desk.openClientSession(() -> List.of(place));
-                ChunkConnection line = ChunkConnection.openBetweenHosts(place)) {
+                ChunkConnection line = ChunkConnection.openBetweenHosts(place, Identity.ANONYMOUS)) {
             ask(before, new PieceRequest.Put(1, NAME, SOME)).get();
             ask(after, new PieceRequest.Find(2, List.of(NAME))).get();
             ask(after, new PieceRequest.Drop(3, List.of(NAME))).get();
@@ -143,7 +144,7 @@ class ChunkServiceTest {
                 new SpaceServerConfig("good", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         Endpoint place = new Endpoint(
                 "127.0.0.1", other.address().port(), other.address().spaceId(), "good");
-        try (ChunkService desk = new ChunkService(folder);
+        try (ChunkService desk = new ChunkService(folder, Identity.ANONYMOUS);
                 ChunkService.Session visitor = desk.openClientSession(() -> List.of(place))) {
             ask(visitor, new PieceRequest.Put(1, NAME, SOME)).get();
             String hex = NAME.toString();

@@ -203,4 +203,24 @@ class ChunkStoreTest {
         assertThat(shelf.missing(List.of(NAME))).containsExactly(NAME);
         assertThat(shelf.bytes()).isZero();
     }
+
+    /** The store trusts its caller's name, so this content would be missing if a read computed its hash. */
+    @Test
+    void get_chunkThatThisProcessHasWritten_isNotHashedAgain() throws IOException {
+        byte[] other = {4, 5, 6};
+        shelf.put(NAME, other);
+
+        assertThat(shelf.get(NAME)).isEqualTo(other);
+    }
+
+    @Test
+    void get_bitFlippedAfterARead_isMissing() throws IOException {
+        shelf.put(NAME, SOME);
+        openAgain();
+        assertThat(shelf.get(NAME)).isEqualTo(SOME);
+
+        Files.write(file(), new byte[] {1, 2, 2});
+
+        assertThat(shelf.get(NAME)).isNull();
+    }
 }

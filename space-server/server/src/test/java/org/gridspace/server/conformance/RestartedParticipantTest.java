@@ -19,6 +19,7 @@ import net.jini.core.transaction.server.TransactionParticipant;
 import org.gridspace.client.RememberedLog;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.discovery.JeriReference;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.contract.Note;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.net.ConnectionLimits;
@@ -64,7 +65,16 @@ class RestartedParticipantTest {
 
     private void serve() throws Exception {
         server = SpaceServer.start(
-                new SpaceServerConfig("kept", "127.0.0.1", 0, id, ConnectionLimits.standard(), false, null, place),
+                new SpaceServerConfig(
+                        "kept",
+                        "127.0.0.1",
+                        0,
+                        id,
+                        ConnectionLimits.standard(),
+                        false,
+                        null,
+                        place,
+                        Identity.ANONYMOUS),
                 (replica, thread, port) -> new RememberedLog(log, replica, port, FeatureLevel.NEWEST),
                 LeadershipListener.NONE);
         space = new RemoteSpace(server.address());

@@ -24,6 +24,7 @@ import net.jini.space.AvailabilityEvent;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.discovery.JeriExport;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.contract.Note;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
@@ -177,16 +178,16 @@ class DirectEventDeliveryTest {
                 TcpServerEndpoint.getInstance("192.0.2.1", 0), new BasicILFactory(), false, false);
         try {
             byte[] stub = bytes(elsewhere.export(listener));
-            assertThatThrownBy(
-                            () -> UntrustedProxyReader.forClientAt("127.0.0.1").read(stub, RemoteEventListener.class))
+            assertThatThrownBy(() -> UntrustedProxyReader.forClientAt("127.0.0.1", Identity.ANONYMOUS)
+                            .read(stub, RemoteEventListener.class))
                     .isInstanceOf(ProxyRejectedException.class)
                     .hasMessageContaining("192.0.2.1");
-            assertThat(UntrustedProxyReader.forClientAt("192.0.2.1")
+            assertThat(UntrustedProxyReader.forClientAt("192.0.2.1", Identity.ANONYMOUS)
                             .read(stub, RemoteEventListener.class)
                             .proxy())
                     .isNotNull();
-            assertThatThrownBy(
-                            () -> UntrustedProxyReader.forClientAt("192.0.2.2").read(stub, RemoteEventListener.class))
+            assertThatThrownBy(() -> UntrustedProxyReader.forClientAt("192.0.2.2", Identity.ANONYMOUS)
+                            .read(stub, RemoteEventListener.class))
                     .isInstanceOf(ProxyRejectedException.class);
         } finally {
             elsewhere.unexport(true);
@@ -195,7 +196,7 @@ class DirectEventDeliveryTest {
 
     @Test
     void listenerOfUnknownMake_isNotAccepted() throws Exception {
-        assertThatThrownBy(() -> UntrustedProxyReader.forClientAt("127.0.0.1")
+        assertThatThrownBy(() -> UntrustedProxyReader.forClientAt("127.0.0.1", Identity.ANONYMOUS)
                         .read(bytes(new HashMap<>()), RemoteEventListener.class))
                 .isInstanceOf(ProxyRejectedException.class)
                 .hasMessageContaining("java.util.HashMap");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.client.SpaceControl;
+import org.gridspace.keys.Identity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class HostAdminServiceTest {
 
     @BeforeEach
     void export() throws Exception {
-        HostAdminService.Exported exported = HostAdminService.export("127.0.0.1");
+        HostAdminService.Exported exported = HostAdminService.export("127.0.0.1", Identity.ANONYMOUS);
         control = exported.control();
         stub = exported.stub();
         control.activate(stub, this::end);

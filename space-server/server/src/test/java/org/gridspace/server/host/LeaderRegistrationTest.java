@@ -10,6 +10,7 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.Marks;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.log.CommandLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +26,7 @@ class LeaderRegistrationTest {
     @BeforeEach
     void make() throws Exception {
         GridNetwork noTracker = GridNetwork.loopback(new TrackerAddress(HERE, 1));
-        control = HostAdminService.export(HERE);
+        control = HostAdminService.export(HERE, Identity.ANONYMOUS);
         registration = new LeaderRegistration(noTracker, "trio", Map.of(), control, () -> {}, Marks.none());
         registration.setAddress(new SpaceAddress(HERE, 4711, UUID.randomUUID(), "trio"));
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.replication.Durability;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.server.replication.peers.ReplicaSet;
@@ -71,7 +72,7 @@ class ReplacedHostTest {
     }
 
     private ReplicaSet replicaSet() throws IOException {
-        return ReplicaSet.of(hosts.get("trio").address().spaceId(), leader().address(), SOON);
+        return ReplicaSet.of(hosts.get("trio").address().spaceId(), leader().address(), SOON, Identity.ANONYMOUS);
     }
 
     private HostPeer named(String name) {
@@ -105,7 +106,7 @@ class ReplacedHostTest {
         host("fourth", 1);
 
         await().atMost(SOON).ignoreExceptions().until(() -> named("fourth") != null);
-        ReplicaSet.replace(back.address().spaceId(), leader().address(), id, named("fourth"));
+        ReplicaSet.replace(back.address().spaceId(), leader().address(), id, named("fourth"), Identity.ANONYMOUS);
         assertThatThrownBy(back::awaitClosed)
                 .isInstanceOf(HostReplacedException.class)
                 .hasMessageStartingWith("this host is no longer a replica of space trio: ");

@@ -41,6 +41,7 @@ import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceTransactions;
 import org.gridspace.discovery.JeriExport;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.contract.Mahalo;
 import org.gridspace.server.contract.Note;
 import org.gridspace.server.stranger.ProxyRejectedException;
@@ -205,7 +206,7 @@ class ForeignManagerIT {
         try (var out = new ObjectOutputStream(bytes)) {
             out.writeObject(new LocalManager());
         }
-        assertThatThrownBy(() -> UntrustedProxyReader.forSpaceOn("127.0.0.1")
+        assertThatThrownBy(() -> UntrustedProxyReader.forSpaceOn("127.0.0.1", Identity.ANONYMOUS)
                         .read(bytes.toByteArray(), TransactionManager.class))
                 .isInstanceOf(ProxyRejectedException.class)
                 .hasMessageContaining(LocalManager.class.getName());

@@ -17,6 +17,7 @@ import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.client.session.Endpoint;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.chunk.ChunkService;
 import org.gridspace.testkit.LiveDirectoryReader;
 import org.gridspace.vocabulary.ChunkHash;
@@ -128,7 +129,7 @@ class PiecesOverTheWireTest {
 
     @Test
     void put_underAnotherName_isRefused() throws IOException {
-        try (ChunkConnection line = ChunkConnection.openBetweenHosts(endpoint(server))) {
+        try (ChunkConnection line = ChunkConnection.openBetweenHosts(endpoint(server), Identity.ANONYMOUS)) {
             ChunkHash name = ChunkHash.of(new byte[] {1});
             assertThatThrownBy(() -> line.ask(n -> new PieceRequest.Put(n, name, new byte[] {2}))
                             .answer())
@@ -156,9 +157,9 @@ class PiecesOverTheWireTest {
         SpaceServer other = server(others);
         byte[] bytes = random(1000);
         ChunkHash name = ChunkHash.of(bytes);
-        try (ChunkService desk = new ChunkService(null);
+        try (ChunkService desk = new ChunkService(null, Identity.ANONYMOUS);
                 ChunkService.Session visitor = desk.openClientSession(() -> List.of(endpoint(other)));
-                ChunkService late = new ChunkService(null);
+                ChunkService late = new ChunkService(null, Identity.ANONYMOUS);
                 ChunkService.Session visitorOfLate = late.openClientSession(() -> List.of(endpoint(other)))) {
             assertThat(ask(visitor, new PieceRequest.Put(1, name, bytes))).isEqualTo(new Reply.Done(1));
             Reply found = ask(visitorOfLate, new PieceRequest.Get(2, name));

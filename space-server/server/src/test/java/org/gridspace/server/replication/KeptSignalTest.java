@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.gridspace.server.replication.ratis.LatchedSignal;
+import org.gridspace.server.replication.ratis.LogApplierWakeUpSignal;
 import org.gridspace.server.replication.ratis.PrivateFieldAccessor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KeptSignalTest {
     @Test
     void await_signalledBefore_returnsAtOnceAndOnlyOnce() throws Exception {
-        var signal = new LatchedSignal("test");
+        var signal = new LogApplierWakeUpSignal("test");
         signal.signal();
         signal.signal();
 
@@ -28,7 +28,7 @@ class KeptSignalTest {
 
     @Test
     void signal_whileWaiting_wakes() throws Exception {
-        var signal = new LatchedSignal("test");
+        var signal = new LogApplierWakeUpSignal("test");
         var woken = new CompletableFuture<Boolean>();
         var thread = new Thread(() -> {
             try {
@@ -55,7 +55,7 @@ class KeptSignalTest {
                             PrivateFieldAccessor.of(PrivateFieldAccessor.of(replica, "state"), "stateMachineUpdater"))
                     .get();
 
-            assertThat(PrivateFieldAccessor.of(updater, "awaitForSignal")).isInstanceOf(LatchedSignal.class);
+            assertThat(PrivateFieldAccessor.of(updater, "awaitForSignal")).isInstanceOf(LogApplierWakeUpSignal.class);
             assertThat(Thread.getAllStackTraces().keySet())
                     .noneMatch(thread -> thread.getName().startsWith("JvmPauseMonitor"));
             place.submitAll(1, 10, 0);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.gridspace.server.replication.disk.AtomicPropertiesFile;
-import org.gridspace.server.replication.disk.MembersFile;
+import org.gridspace.server.replication.disk.RaftMembersFileBackup;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.testkit.PortReservations;
 import org.junit.jupiter.api.AfterEach;
@@ -277,7 +277,7 @@ class PeerHostCoordinatorIT {
         place(2).awaitCount(10);
         place(2).close();
         places.add(Place.open(folder(3), this::config));
-        Path members = folder(1).resolve("groups/" + space + "/current/" + MembersFile.NAME);
+        Path members = folder(1).resolve("groups/" + space + "/current/" + RaftMembersFileBackup.NAME);
         byte[] before = Files.readAllBytes(members);
         Path note = members.resolveSibling("members");
         place(0).host()

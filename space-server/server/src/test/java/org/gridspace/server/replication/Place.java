@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.replication.log.RatisLog;
 import org.gridspace.server.replication.log.ReplicaContext;
@@ -68,8 +69,8 @@ final class Place implements AutoCloseable {
     }
 
     static Place open(Path directory, UnaryOperator<RaftHostConfig> config) throws IOException {
-        return new Place(RaftHost.open(
-                config.apply(RaftHostConfig.in(directory, Durability.FSYNC).election(ELECTION))));
+        return new Place(RaftHost.open(config.apply(RaftHostConfig.in(directory, Durability.FSYNC, Identity.ANONYMOUS)
+                .election(ELECTION))));
     }
 
     static Place open(Path directory) throws IOException {

@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.replication.disk.SnapshotEngineLoader;
 import org.gridspace.testkit.PortReservations;
 import org.junit.jupiter.api.Test;
@@ -27,8 +28,10 @@ class RaftHostTest {
         try (ServerSocket quicker = listening()) {
             var found = new ArrayDeque<>(List.of(quicker.getLocalPort(), free));
             PortSelector ports = (address, preferred) -> found.remove();
-            try (RaftHost host =
-                    RaftHost.open(RaftHostConfig.in(directory, Durability.ASYNC), ports, SnapshotEngineLoader.NONE)) {
+            try (RaftHost host = RaftHost.open(
+                    RaftHostConfig.in(directory, Durability.ASYNC, Identity.ANONYMOUS),
+                    ports,
+                    SnapshotEngineLoader.NONE)) {
                 assertThat(host.address()).endsWith(":" + free);
             }
         }
@@ -37,8 +40,8 @@ class RaftHostTest {
     @Test
     void open_portThatWasDemandedAndIsTaken_fails() throws Exception {
         try (ServerSocket taken = listening()) {
-            RaftHostConfig config =
-                    RaftHostConfig.in(directory, Durability.ASYNC).at("127.0.0.1", taken.getLocalPort());
+            RaftHostConfig config = RaftHostConfig.in(directory, Durability.ASYNC, Identity.ANONYMOUS)
+                    .at("127.0.0.1", taken.getLocalPort());
             assertThatThrownBy(() -> RaftHost.open(config)).isInstanceOf(Exception.class);
         }
     }

@@ -186,7 +186,7 @@ class StorageCheckTest {
                 .hasMessageContaining("of the log is missing: " + segment + " at offset")
                 .hasMessageContaining("the data there is corrupt")
                 .hasMessageContaining("Restore the directory from a copy")
-                .hasMessageContaining("or start with --accept-loss to discard all changes after entry");
+                .hasMessageContaining("or start with --accept-loss to discard all changes after log entry");
         assertThat(Files.readAllBytes(segment)).isEqualTo(damaged);
     }
 
@@ -351,7 +351,7 @@ class StorageCheckTest {
         Files.write(members, new byte[0]);
         assertThatThrownBy(this::reopened)
                 .isInstanceOf(StorageDamagedException.class)
-                .hasMessageContaining("the list of members is empty");
+                .hasMessageContaining("the list of replica hosts is empty");
     }
 
     @Test

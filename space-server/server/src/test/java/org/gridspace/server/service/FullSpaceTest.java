@@ -10,7 +10,7 @@ import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.MemoryLog;
-import org.gridspace.server.memory.HeapBudget;
+import org.gridspace.server.memory.JvmHeapBudget;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
@@ -45,7 +45,7 @@ class FullSpaceTest {
             (delay, task) -> () -> {},
             LeadershipListener.NONE,
             SpaceAccessControl.unsecured(),
-            new HeapBudget(heap));
+            new JvmHeapBudget(heap));
     private final List<Reply> replies = new ArrayList<>();
     private SessionConnection client;
     private int type;

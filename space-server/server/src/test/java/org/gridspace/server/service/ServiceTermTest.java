@@ -14,7 +14,7 @@ import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.log.CommandLog;
-import org.gridspace.server.memory.HeapBudget;
+import org.gridspace.server.memory.JvmHeapBudget;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
@@ -51,7 +51,7 @@ class ServiceTermTest {
                 }
             },
             SpaceAccessControl.unsecured(),
-            new HeapBudget(heap));
+            new JvmHeapBudget(heap));
 
     /** A task scheduled on the fake timer. */
     private record Alarmed(long delayMillis, Runnable task) {}

@@ -9,6 +9,7 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -343,6 +344,15 @@ final class EngineSpace implements AutoCloseable {
                 throw new IllegalArgumentException(e);
             }
             return bytes.toByteArray();
+        }
+
+        /** Appends bytes that differ each time, like the authentication codes of different keys. */
+        @Override
+        public byte[] seal(HeapId id, byte[] serialized, Object value) {
+            return ByteBuffer.allocate(serialized.length + Long.BYTES)
+                    .put(serialized)
+                    .putLong(nextSequence())
+                    .array();
         }
 
         @Override

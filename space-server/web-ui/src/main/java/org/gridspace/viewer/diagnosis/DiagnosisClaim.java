@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One sentence of a diagnosis, together with the facts that it states, so that tests can verify it against the contents
- * of the space. Immutable.
+ * One sentence of the explanation of why a request is blocked. It also holds the facts that the sentence states, so
+ * that tests can verify those facts against the contents of the space. Immutable.
  */
 sealed interface DiagnosisClaim
         permits TemplateMatchClaim, HeldEntryClaim, EntryClassClaim, WaitClaim, DiagnosisClaim.Advice {

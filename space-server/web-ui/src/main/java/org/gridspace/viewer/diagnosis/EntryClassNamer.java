@@ -8,8 +8,8 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 
 /**
- * Chooses how a diagnosis refers to the requested entry class, so that it is not confused with other versions of the
- * class that the template cannot match. Immutable.
+ * Chooses how a diagnosis refers to the requested entry class, so that the user does not confuse it with other versions
+ * of the class, which the template cannot match. Immutable.
  */
 final class EntryClassNamer {
     private final Answer.Explanation found;

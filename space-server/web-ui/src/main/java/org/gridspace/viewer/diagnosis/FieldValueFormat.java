@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueDescription;
-import org.gridspace.codec.ValueText;
 import org.gridspace.insight.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,8 @@ public final class FieldValueFormat {
      * @param line a human-readable form if {@code text} is meant for programs; otherwise empty
      * @param parts the structure of an object, if details were requested
      */
-    public record DisplayValue(String text, String kind, boolean whole, int bytes, String line, List<ValueNode> parts) {
+    public record DisplayValue(
+            String text, String kind, boolean whole, int bytes, String line, List<FieldValueTreeNode> parts) {
         /** Copies the list. */
         public DisplayValue {
             parts = List.copyOf(parts);
@@ -60,15 +61,15 @@ public final class FieldValueFormat {
 
     /** Formats a field value, including the structure of an object. */
     public static DisplayValue withParts(Cell cell) {
-        return of(cell, ValueNode::of);
+        return of(cell, FieldValueTreeNode::of);
     }
 
-    private static DisplayValue of(Cell cell, Function<ValueDescription, List<ValueNode>> parts) {
+    private static DisplayValue of(Cell cell, Function<ValueDescription, List<FieldValueTreeNode>> parts) {
         byte[] shown = cell.shown();
         if (shown == null) {
             return new DisplayValue("", "null", true, 0);
         }
-        String kind = ValueText.typeName(shown).orElse("object");
+        String kind = FieldValueTextConverter.typeName(shown).orElse("object");
         if (cell.isWhole()) {
             return whole(shown, kind, parts);
         } else if (kind.equals("string")) {
@@ -78,16 +79,17 @@ public final class FieldValueFormat {
         return new DisplayValue(hex, kind, false, cell.length(), QuantityFormat.bytes(cell.length()), List.of());
     }
 
-    private static DisplayValue whole(byte[] value, String kind, Function<ValueDescription, List<ValueNode>> parts) {
+    private static DisplayValue whole(
+            byte[] value, String kind, Function<ValueDescription, List<FieldValueTreeNode>> parts) {
         try {
-            ValueDescription tree = ValueText.tree(value);
+            ValueDescription tree = FieldValueTextConverter.tree(value);
             Object plain = tree.plain();
             if (plain instanceof String text) {
                 return new DisplayValue(wellFormed(text), kind, true, value.length);
             }
             String text = wellFormed(JSON.writeValueAsString(plain));
             return new DisplayValue(
-                    text, kind, true, value.length, wellFormed(ValueNode.line(tree)), parts.apply(tree));
+                    text, kind, true, value.length, wellFormed(FieldValueTreeNode.line(tree)), parts.apply(tree));
         } catch (IllegalArgumentException | JsonProcessingException e) {
             String hex = HexFormat.of().formatHex(value, 0, Math.min(value.length, HEX_BYTES));
             return new DisplayValue(hex, kind, true, value.length);
@@ -117,7 +119,7 @@ public final class FieldValueFormat {
             byte[] closed = Arrays.copyOf(cut, cut.length - missing + 1);
             closed[closed.length - 1] = 0;
             try {
-                if (closed[0] == STRING_TAG && ValueText.describe(closed) instanceof String text) {
+                if (closed[0] == STRING_TAG && FieldValueTextConverter.describe(closed) instanceof String text) {
                     int end = text.length();
                     boolean half = end > 0 && Character.isHighSurrogate(text.charAt(end - 1));
                     return wellFormed(half ? text.substring(0, end - 1) : text);

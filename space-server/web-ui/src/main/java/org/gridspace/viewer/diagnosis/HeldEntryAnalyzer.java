@@ -5,7 +5,10 @@ import java.util.function.LongFunction;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Row;
 
-/** Determines the cause of a wait when matching entries exist: either they are held, or the request can be served. */
+/**
+ * Determines why a request waits although matching entries exist. Either a transaction or client holds the entries, or
+ * they are available and the request can be served.
+ */
 final class HeldEntryAnalyzer {
     private HeldEntryAnalyzer() {}
 

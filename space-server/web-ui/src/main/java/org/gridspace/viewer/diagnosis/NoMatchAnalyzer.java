@@ -12,9 +12,9 @@ import org.gridspace.insight.Filter;
 import org.gridspace.insight.Row;
 
 /**
- * Determines the cause of a wait when entries of the class exist but none matches. It checks for a value of the wrong
- * type, then for a likely typo, and otherwise reports a normal wait. A request is reported as impossible to serve only
- * if that is certain for all entries. Immutable.
+ * Determines why a request waits when the space has entries of the requested class but none of them matches. It checks
+ * for a value of the wrong type, then for a likely typo, and otherwise reports a normal wait. A request is reported as
+ * impossible to serve only if that is certain for all entries. Immutable.
  */
 final class NoMatchAnalyzer {
     private static final int MAX_LISTED = 3;

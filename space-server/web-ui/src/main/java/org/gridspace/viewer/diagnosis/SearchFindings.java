@@ -5,7 +5,8 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 
 /**
- * Wraps the space's analysis of a template and determines which entries each conclusion covers. Immutable.
+ * Wraps the result of the space's search for entries that match a template. For each finding, it determines whether the
+ * finding holds for all entries or only for those that were checked. Immutable.
  *
  * @param found the analysis
  * @param versions whether there are entries of other versions of the class; these cannot match and were not checked,

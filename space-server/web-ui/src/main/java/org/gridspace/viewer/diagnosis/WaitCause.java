@@ -3,7 +3,8 @@ package org.gridspace.viewer.diagnosis;
 import java.util.List;
 
 /**
- * The cause of a blocked request, as a list of verifiable claims. Immutable.
+ * The reason why a request is blocked, as a list of sentences. Each sentence carries the facts that it states, so that
+ * tests can verify them. Immutable.
  *
  * @param level the severity, as in {@link WaitDiagnosis#level}
  * @param says the claims that state the cause

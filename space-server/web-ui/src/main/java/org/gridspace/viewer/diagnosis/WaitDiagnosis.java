@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * Explains why a request is blocked or would block, with supporting evidence. The browser, the command line and the API
- * all show this. Immutable.
+ * all show this diagnosis. Immutable.
  *
  * @param level {@code bad} if the request cannot be served in the current state, {@code warn} if another client holds
  *     the entry, or {@code ok} for a normal wait

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The identity of a logged-in browser.
  *
  * @param member the member, or null in a grid without credentials
- * @param isGuest whether the browser logged in with a member's link rather than the key that the console printed
+ * @param isGuest whether the browser logged in with a member's {@link ConsoleLoginLink} rather than the key that the
+ *     console printed
  * @param end returns whether the login has expired or its member has been revoked
  */
 record BrowserLogin(@Nullable Member member, boolean isGuest, BooleanSupplier end) {

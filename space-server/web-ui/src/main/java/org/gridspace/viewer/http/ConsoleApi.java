@@ -21,7 +21,7 @@ import org.gridspace.viewer.model.FullFieldValue;
 import org.gridspace.viewer.model.OwnerUsageSummary;
 import org.gridspace.viewer.model.SpaceEditor;
 import org.gridspace.viewer.model.SpaceOverview;
-import org.gridspace.viewer.model.SpaceView;
+import org.gridspace.viewer.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the routes under {@code /api}, which {@code openapi.json} describes. Called on threads that may block. */
@@ -48,7 +48,7 @@ final class ConsoleApi {
             throw notFound();
         }
         requireReadRight(path.get(1), who);
-        SpaceView sight = publisher.of(path.get(1));
+        SpacePoller sight = publisher.of(path.get(1));
         String what = path.size() == 2 ? "" : path.get(2);
         if (path.size() <= 3) {
             return switch (what) {
@@ -85,20 +85,20 @@ final class ConsoleApi {
             throw notFound();
         }
         requireReadRight(path.get(1), who);
-        SpaceView sight = reachableView(path.get(1));
+        SpacePoller sight = reachableView(path.get(1));
         var entries = new EntryBrowser(sight);
         CompletableFuture<Filter> filter = entries.filter(
                 body.path("class").asText("java.lang.Object"), body.path("type").asInt(0), typed(body));
         return switch (path.get(2)) {
             case "entries" ->
-                filter.thenCompose(wanted -> SpaceView.startQuery(() -> entries.browse(
+                filter.thenCompose(wanted -> SpacePoller.startQuery(() -> entries.browse(
                         wanted,
                         body.path("type").asInt(0),
                         body.path("beyond").asLong(0),
                         body.path("newestFirst").asBoolean(false),
                         Math.max(1, Math.min(MAX_ROWS, body.path("count").asInt(100))))));
             case "why" ->
-                filter.thenCompose(wanted -> SpaceView.startQuery(
+                filter.thenCompose(wanted -> SpacePoller.startQuery(
                         () -> sight.diagnose(wanted, !body.path("read").asBoolean(false))));
             default -> throw notFound();
         };
@@ -147,8 +147,8 @@ final class ConsoleApi {
      * Returns the view of a space, or fails immediately if the space did not respond to the last poll, because a
      * request would only hang.
      */
-    private SpaceView reachableView(String name) {
-        SpaceView sight = publisher.of(name);
+    private SpacePoller reachableView(String name) {
+        SpacePoller sight = publisher.of(name);
         SpaceOverview last = sight.overview();
         if (last != null && last.awayMillis() > 0) {
             throw HttpStatusException.spaceUnavailable();
@@ -156,22 +156,22 @@ final class ConsoleApi {
         return sight;
     }
 
-    private static SpaceOverview overview(SpaceView sight) {
+    private static SpaceOverview overview(SpacePoller sight) {
         return sight.seen();
     }
 
-    private static Object waits(SpaceView sight) {
+    private static Object waits(SpacePoller sight) {
         overview(sight);
         return sight.waits();
     }
 
-    private static Object clients(SpaceView sight) {
+    private static Object clients(SpacePoller sight) {
         overview(sight);
         return sight.clients();
     }
 
     /** Returns a field as a file: its encoded form, its content, or the image that it contains. */
-    private static CompletableFuture<?> field(SpaceView sight, long entry, List<String> path) throws IOException {
+    private static CompletableFuture<?> field(SpacePoller sight, long entry, List<String> path) throws IOException {
         String as = path.size() == 5 ? "" : path.get(5);
         int place = (int) Math.min(Integer.MAX_VALUE, number(path.get(4)));
         Function<FullFieldValue, Object> file = switch (as) {

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates requests to the console. In a grid without credentials, anyone who can reach the console may read. To
- * make changes, or to read in a secured grid, a browser must log in with the console's key or a member's link. Pages of
- * other sites may do neither: the Host header must name this console, which prevents DNS rebinding, and so must the
- * Origin header. Thread-safe.
+ * make changes, or to read in a secured grid, a browser must log in with the key that the console printed or with a
+ * member's {@link ConsoleLoginLink}. Pages of other sites may neither read nor make changes, because the Host and
+ * Origin headers must both name this console. The check of the Host header prevents DNS rebinding. Thread-safe.
  */
 final class ConsoleAuthenticator {
     /** The time for which a login link is valid. */

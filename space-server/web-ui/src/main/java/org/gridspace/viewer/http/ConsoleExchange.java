@@ -98,10 +98,10 @@ record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, R
         } else if (cause instanceof NoSuchElementException) {
             refuse(new HttpStatusException(HttpResponseStatus.NOT_FOUND, String.valueOf(cause.getMessage())));
         } else if (cause instanceof IOException || cause instanceof TimeoutException) {
-            LOG.debug("a space is not responding", cause);
+            LOG.debug("a console request failed because its space is not responding", cause);
             refuse(HttpStatusException.spaceUnavailable());
         } else {
-            LOG.warn("a request failed", cause);
+            LOG.warn("a console request failed unexpectedly", cause);
             refuse(new HttpStatusException(
                     HttpResponseStatus.INTERNAL_SERVER_ERROR, "Internal error. See the console's log for details."));
         }

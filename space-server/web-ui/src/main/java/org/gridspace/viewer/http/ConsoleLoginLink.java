@@ -19,7 +19,8 @@ import org.gridspace.keys.MemberSocket;
 import org.gridspace.keys.NotAdmitted;
 
 /**
- * A single-use link that logs a browser in to a console as the member that requested the link. Immutable.
+ * A single-use login link for the web console. The browser that opens it is logged in as the member that requested the
+ * link. Immutable.
  *
  * @param console the member that runs the console
  * @param fingerprint the SHA-256 fingerprint of the console's certificate, as browsers display it
@@ -77,7 +78,8 @@ public record ConsoleLoginLink(URI link, Member console, String fingerprint) {
         String once = "the link can be used once, within " + ConsoleAuthenticator.LINK_LIFETIME.toMinutes()
                 + " minutes, to log in to the console of " + console;
         return "https".equals(link.getScheme())
-                ? once + ". The browser will warn about the certificate; continue"
+                ? once
+                        + ". A browser that does not trust the grid's certificate authority will warn about the certificate; continue"
                         + " only if its SHA-256 fingerprint is " + fingerprint
                 : once;
     }

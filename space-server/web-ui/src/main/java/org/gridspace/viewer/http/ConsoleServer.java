@@ -27,8 +27,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.viewer.model.SpaceDirectory;
 
 /** The web server of the console, which serves pages to browsers and a JSON API under {@code /api}. Thread-safe. */
@@ -65,16 +65,18 @@ public final class ConsoleServer implements AutoCloseable {
     /**
      * Starts the server.
      *
-     * @param host the address to listen on; a process with credentials serves only HTTPS unless this is a loopback
+     * @param host the address to listen on; a console with credentials serves only HTTPS unless this is a loopback
      *     address
      * @param port the port, or 0 for any free port
      * @param spaceDirectory the spaces to show; closed together with this server
+     * @param identity the identity with which the console authenticates itself and linked browsers
      * @throws BindException if the port is in use; the message names it
      */
-    public static ConsoleServer start(String host, int port, SpaceDirectory spaceDirectory) throws IOException {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+    public static ConsoleServer start(String host, int port, SpaceDirectory spaceDirectory, Identity identity)
+            throws IOException {
+        MemberCredentials keys = identity.credentials();
         boolean isEncrypted = keys != null && !InetAddress.getByName(host).isLoopbackAddress();
-        var channelGuard = new HttpChannelGuard(keys, isEncrypted);
+        var channelGuard = new HttpConnectionLimiter(keys, isEncrypted);
         var group = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("gridspace-console", true), NioIoHandler.newFactory());
         var workers = new ScheduledThreadPoolExecutor(WORKERS, new DefaultThreadFactory("gridspace-console-ask", true));

@@ -1,7 +1,7 @@
 package org.gridspace.viewer.http;
 
 import java.util.Arrays;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ record FieldImage(String type, byte[] file) {
 
     /** Extracts the image from an encoded field value. */
     static FieldImage in(byte[] value) {
-        byte[] file = ValueText.bytes(value).orElseThrow(ConsoleApi::notFound);
+        byte[] file = FieldValueTextConverter.bytes(value).orElseThrow(ConsoleApi::notFound);
         String type = typeOf(file);
         if (type == null) {
             throw ConsoleApi.notFound();

@@ -3,7 +3,7 @@ package org.gridspace.viewer.http;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.viewer.model.FullFieldValue;
 
 /**
@@ -24,11 +24,11 @@ record FileDownload(String name, byte[] content) {
         if (field.value().length == 0) {
             return new FileDownload(name + ".bin", field.value()); // the field is null
         }
-        Optional<byte[]> bytes = ValueText.bytes(field.value());
+        Optional<byte[]> bytes = FieldValueTextConverter.bytes(field.value());
         if (bytes.isPresent()) {
             return new FileDownload(name + extension(bytes.get()), bytes.get());
         }
-        Object value = ValueText.describe(field.value());
+        Object value = FieldValueTextConverter.describe(field.value());
         if (value instanceof String text) {
             return new FileDownload(name + ".txt", text.getBytes(StandardCharsets.UTF_8));
         }

@@ -19,13 +19,13 @@ import org.gridspace.failure.PolicyDenied;
 import org.gridspace.server.access.Right;
 import org.gridspace.viewer.model.GridWorker;
 import org.gridspace.viewer.model.SpaceDirectory;
+import org.gridspace.viewer.model.SpacePoller;
 import org.gridspace.viewer.model.SpaceRightsLookup;
-import org.gridspace.viewer.model.SpaceView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls spaces and pushes their state to browsers. One frame per second is created for each space and shared by all of
- * its viewers; a slow browser skips frames rather than queuing them. A space without viewers is polled every ten
+ * Polls spaces and pushes their state to browsers. One update per second is created for each space and shared by all of
+ * its viewers; a slow browser skips updates rather than queuing them. A space without viewers is polled every ten
  * seconds to keep its history, and is dropped after an hour. Thread-safe.
  */
 final class LiveViewPublisher implements AutoCloseable {
@@ -41,7 +41,7 @@ final class LiveViewPublisher implements AutoCloseable {
 
     /** A space that is being polled, and its viewers. */
     private final class WatchedSpace implements Runnable {
-        private final SpaceView sight;
+        private final SpacePoller sight;
         private final SpaceRightsLookup rights;
         private final Map<Channel, Optional<BrowserLogin>> viewers = new ConcurrentHashMap<>();
         private final AtomicBoolean busy = new AtomicBoolean();
@@ -50,7 +50,7 @@ final class LiveViewPublisher implements AutoCloseable {
         private volatile int lastViewed;
 
         WatchedSpace(String name) {
-            sight = new SpaceView(name, spaceDirectory);
+            sight = new SpacePoller(name, spaceDirectory);
             rights = new SpaceRightsLookup(sight);
         }
 
@@ -122,7 +122,7 @@ final class LiveViewPublisher implements AutoCloseable {
     }
 
     /** Returns the view of a space, and starts polling the space if necessary. */
-    SpaceView of(String name) {
+    SpacePoller of(String name) {
         return seen(name).sight;
     }
 

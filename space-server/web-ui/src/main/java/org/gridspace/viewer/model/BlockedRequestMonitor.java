@@ -27,7 +27,7 @@ final class BlockedRequestMonitor {
     private static final long FRESH_MILLIS = 10_000;
     private static final long RETENTION_MILLIS = 60_000;
 
-    private final SpaceView sight;
+    private final SpacePoller sight;
     private final ClientNameCache names;
     private final Map<String, CachedDiagnosis> verdicts = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<Void>> pending =
@@ -84,7 +84,7 @@ final class BlockedRequestMonitor {
         }
     }
 
-    BlockedRequestMonitor(SpaceView sight, ClientNameCache names) {
+    BlockedRequestMonitor(SpacePoller sight, ClientNameCache names) {
         this.sight = sight;
         this.names = names;
     }
@@ -102,7 +102,7 @@ final class BlockedRequestMonitor {
                 .sorted(Comparator.comparingLong(this::analyzedAt))
                 .limit(Math.max(0, MAX_CONCURRENT_ANALYSES - pending.size()))
                 .forEach(group -> explain(space, group, now));
-        SpaceView.awaitAll(pending.values());
+        SpacePoller.awaitAll(pending.values());
         if (verdicts.size() > MAX_CACHED) {
             verdicts.keySet().retainAll(groups.stream().map(Group::key).toList());
         }
@@ -166,13 +166,14 @@ final class BlockedRequestMonitor {
         long after = 0;
         boolean end = false;
         for (int looked = 0; !end && looked < MAX_FETCHED; looked += Question.MOST_LINES) {
-            Answer.Waiting page = SpaceView.get(space.onlooker().look(new Question.Waits(after), Answer.Waiting.class));
+            Answer.Waiting page =
+                    SpacePoller.get(space.onlooker().look(new Question.Waits(after), Answer.Waiting.class));
             List<Integer> numbers = page.waits().stream()
                     .flatMap(wait -> wait.wanted().stream())
                     .map(Answer.Wanted::type)
                     .distinct()
                     .toList();
-            Map<Integer, EntryType> types = SpaceView.get(space.onlooker().typesOf(numbers));
+            Map<Integer, EntryType> types = SpacePoller.get(space.onlooker().typesOf(numbers));
             for (Answer.Wait wait : page.waits()) {
                 var group = new Group(wait, names.of(wait.client()), wanted(wait, types));
                 groups.computeIfAbsent(group.key(), key -> group).count++;

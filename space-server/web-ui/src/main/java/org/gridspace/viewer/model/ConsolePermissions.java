@@ -4,13 +4,12 @@ import java.util.Set;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.keys.Member;
-import org.gridspace.server.access.RequiredRights;
 import org.gridspace.server.access.Right;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rights of a console user in a space. The console must check them itself, because the space sees only the
- * console's own member. Immutable.
+ * console's identity, not the user's. Immutable.
  *
  * @param member the user's member, or null for a user who has all rights of the console's member
  */
@@ -29,8 +28,13 @@ public record ConsolePermissions(@Nullable Member member, Set<Right> rights, Str
         }
     }
 
-    void requireToWrite(EntryType type) {
-        require(Right.WRITE);
-        RequiredRights.toWrite(type, rights).forEach(this::require);
+    /**
+     * Checks that the user may write, take or renew entries of a type, given the ordinary right to do so. The space
+     * would attribute a change of a job to the console's member, so only administrators may change job entries.
+     */
+    void requireToChange(EntryType type) {
+        if (type.isJobEntry()) {
+            require(Right.ADMINISTER);
+        }
     }
 }

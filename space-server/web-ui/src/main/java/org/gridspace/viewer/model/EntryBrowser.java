@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypeCount;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueBounds;
-import org.gridspace.codec.ValueText;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class EntryBrowser {
     private static final int MAX_PAGES = 64;
 
-    private final SpaceView sight;
+    private final SpacePoller sight;
 
     /** Creates a browser for the entries of the given space. */
-    public EntryBrowser(SpaceView sight) {
+    public EntryBrowser(SpacePoller sight) {
         this.sight = sight;
     }
 
@@ -36,7 +36,7 @@ public final class EntryBrowser {
      *
      * @param field the field name
      * @param comparison the name of a {@link Filter.Comparison}, in lower case and with spaces instead of underscores
-     * @param type the type of the value as {@link ValueText} accepts it, or empty for the field's declared type
+     * @param type the type of the value as {@link FieldValueTextConverter} accepts it, or empty for the field's declared type
      * @param value the value
      */
     public record FieldCondition(String field, String comparison, String type, String value) {}
@@ -201,9 +201,9 @@ public final class EntryBrowser {
         var comparison = Filter.Comparison.valueOf(
                 typed.comparison().strip().replace(' ', '_').toUpperCase(Locale.ROOT));
         String type = typed.type().isEmpty() ? declared(typed.field(), types) : typed.type();
-        byte[] value = ValueText.parse(type, typed.value());
+        byte[] value = FieldValueTextConverter.parse(type, typed.value());
         if (comparison == Filter.Comparison.STARTS_WITH) {
-            if (!ValueText.typeName(value).equals(Optional.of("string"))) {
+            if (!FieldValueTextConverter.typeName(value).equals(Optional.of("string"))) {
                 throw new IllegalArgumentException(
                         "'starts with' requires a string, but " + typed.field() + " is of type " + type);
             }
@@ -224,7 +224,7 @@ public final class EntryBrowser {
         for (EntryType type : types) {
             for (EntryType.Field each : type.fields()) {
                 if (each.name().equals(field)) {
-                    return ValueText.className(each.typeName()).isPresent() ? each.typeName() : "string";
+                    return FieldValueTextConverter.className(each.typeName()).isPresent() ? each.typeName() : "string";
                 }
             }
         }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OfferedJava;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.SandboxDemand;
 
 /**
@@ -15,7 +15,7 @@ import org.gridspace.job.SandboxDemand;
  * @param slots how many tasks it runs concurrently
  * @param level its sandbox level
  * @param isOpen whether it runs tasks of any owner
- * @param owner the owner whose tasks it runs otherwise, or empty if not reported
+ * @param owner the owner whose tasks it runs if {@code isOpen} is false, or empty if not reported
  * @param missing what the worker lacks for a stronger sandbox; may be empty
  * @param javas the Java runtimes that it offers, if reported
  * @param attributes all attributes of its registration
@@ -55,7 +55,7 @@ public record GridWorker(
      * cannot run them.
      */
     Optional<GridWorker> with(int java) {
-        return java <= LaterTaskEntry.USUAL
+        return java <= QueuedTaskEntry.OLDEST_JAVA
                 ? Optional.of(this)
                 : javas.stream()
                         .filter(its -> its.feature() >= java) // newer runtimes also run older tasks

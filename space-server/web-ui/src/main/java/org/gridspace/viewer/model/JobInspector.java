@@ -13,12 +13,12 @@ import net.jini.core.entry.Entry;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.RequestRefused;
-import org.gridspace.client.SpaceAddress;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobNeeds;
-import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.JobSpecEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
@@ -34,16 +34,16 @@ public final class JobInspector {
 
     private static final int MAX_NAME_LENGTH = 60;
 
-    private final SpaceAddress address;
+    private final RemoteSpace space;
     private final List<GridWorker> workers;
 
     /**
-     * Creates an inspector for the space at the given address.
+     * Creates an inspector for a space.
      *
      * @param workers the workers of the space's grid
      */
-    public JobInspector(SpaceAddress address, List<GridWorker> workers) {
-        this.address = address;
+    public JobInspector(RemoteSpace space, List<GridWorker> workers) {
+        this.space = space;
         this.workers = List.copyOf(workers);
     }
 
@@ -61,7 +61,7 @@ public final class JobInspector {
      * @throws org.gridspace.failure.GridException if the space cannot be reached
      */
     public List<JobSummary> lines(long now) throws Exception {
-        var space = new RemoteSpace(address);
+
         var known = new LinkedHashMap<UUID, JobRecords>();
         List<Query<? extends Entry>> all =
                 List.of(Query.of(JobEntry.class), Query.of(StatusEntry.class), Query.of(AnnouncementEntry.class));
@@ -79,7 +79,9 @@ public final class JobInspector {
     /** Adds an entry to the records of its job. A later status report replaces an earlier one. */
     private static void note(Entry entry, Map<UUID, JobRecords> known) {
         if (entry instanceof JobEntry job && job.job != null) {
-            known.computeIfAbsent(job.job, id -> new JobRecords()).entry = job;
+            JobRecords its = known.computeIfAbsent(job.job, id -> new JobRecords());
+            its.entry = job;
+            its.needs = job instanceof JobSpecEntry spec ? spec.needs().orElse(null) : its.needs;
         } else if (entry instanceof StatusEntry status && status.job != null) {
             known.computeIfAbsent(status.job, id -> new JobRecords()).status = status;
         } else if (entry instanceof AnnouncementEntry announcement && announcement.job != null) {
@@ -116,7 +118,7 @@ public final class JobInspector {
         return new JobSummary(
                 job,
                 name(known.entry == null ? status.name : known.entry.name),
-                address.name(),
+                space.address().name(),
                 name(status.client),
                 state,
                 hasStatus ? Math.max(0, end - since) : -1,
@@ -134,10 +136,11 @@ public final class JobInspector {
 
     private String why(int waiting, JobEntry job, StatusEntry status, @Nullable JobNeeds needs) {
         var demand = new TaskWaitReason.Requirements(
-                Objects.requireNonNullElse(status.java, LaterTaskEntry.USUAL),
+                Objects.requireNonNullElse(status.java, QueuedTaskEntry.OLDEST_JAVA),
                 SandboxDemand.of(String.valueOf(job.sandbox)).orElse(SandboxDemand.PROCESS),
                 String.valueOf(job.owner),
-                needs);
+                needs,
+                job instanceof JobSpecEntry spec ? spec : null);
         String wait = QuantityFormat.count(waiting, "task is waiting", "tasks are waiting");
         TaskWaitReason cause = TaskWaitReason.of(wait, 0, demand, workers);
         return cause.says() + " " + cause.more();

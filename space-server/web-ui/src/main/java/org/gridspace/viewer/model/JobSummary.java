@@ -4,8 +4,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state and task counts of a job. Unknown values are -1; this applies to masters of the first release, which do not
- * report on their jobs, and to spaces that cannot be inspected. Immutable.
+ * The state and task counts of a job. Unknown values are -1. Values are unknown if the space cannot be inspected, or if
+ * the job was submitted with the first Gridspace release, which does not report on its jobs. Immutable.
  *
  * @param job the job ID
  * @param name the display name

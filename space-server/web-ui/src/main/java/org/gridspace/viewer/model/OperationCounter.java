@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  * from the same start time; at lower levels, each host counts from when it loaded its state. Hosts with the same start
  * time have the same counts, except for reads, which only the leader counts.
  *
- * <p>For a host with a different start time, writes are derived from entry IDs. Takes are never inferred from missing
- * entries, which may have expired instead. They are counted from the first poll of such a host, or from its start time
- * if that is later than the previous poll. Confined to one thread at a time.
+ * <p>When the polled host has a different start time than the previous one, writes are derived from entry IDs. Takes
+ * are never inferred from missing entries, which may have expired instead. Takes are counted from the first poll of the
+ * new host, or from that host's start time if it started counting after the previous poll. Confined to one thread at a
+ * time.
  */
 final class OperationCounter {
     private static final int MAX_TYPES = 1024;

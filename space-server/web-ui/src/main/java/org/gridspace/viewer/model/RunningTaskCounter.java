@@ -12,13 +12,13 @@ import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.viewer.diagnosis.FieldValueFormat;
 
 /**
- * Counts the tasks of each job that workers are running. Running tasks are found through their task leases, of which
- * there are at most as many as worker slots, so the cost does not depend on the number of queued tasks. Confined to one
- * thread.
+ * Counts the tasks of each job that workers are running. Running tasks are found through their task leases. There is at
+ * most one lease per worker slot, so the cost does not depend on the number of queued tasks. Confined to one thread.
  */
 final class RunningTaskCounter {
     private static final int MAX_PAGES = 64;
@@ -31,7 +31,8 @@ final class RunningTaskCounter {
         this.space = space;
         TreeSet<Long> held = held();
         if (!held.isEmpty()) {
-            count(TaskEntry.class, held);
+            count(QueuedTaskEntry.class, held);
+            count(TaskEntry.class, held); // this and the next are written by masters of the previous release
             count(LaterTaskEntry.class, held);
         }
     }
@@ -47,7 +48,7 @@ final class RunningTaskCounter {
         long after = 0;
         for (int page = 0; page < MAX_PAGES; page++) {
             Answer.Transactions found =
-                    SpaceView.get(space.onlooker().look(new Question.Transactions(after), Answer.Transactions.class));
+                    SpacePoller.get(space.onlooker().look(new Question.Transactions(after), Answer.Transactions.class));
             for (Answer.Transaction transaction : found.transactions()) {
                 held.addAll(transaction.entries());
                 after = transaction.transaction();
@@ -67,9 +68,9 @@ final class RunningTaskCounter {
         var filter = new Filter(type.getName(), List.of());
         Long next = held.first();
         for (int page = 0; page < MAX_PAGES && next != null; page++) {
-            Answer.Page found = SpaceView.get(space.onlooker()
+            Answer.Page found = SpacePoller.get(space.onlooker()
                     .look(new Question.Browse(filter, next - 1, false, Question.MOST_LINES), Answer.Page.class));
-            Map<Integer, EntryType> types = SpaceView.get(space.onlooker()
+            Map<Integer, EntryType> types = SpacePoller.get(space.onlooker()
                     .typesOf(found.rows().stream().map(Row::type).distinct().toList()));
             for (Row row : found.rows()) {
                 if (row.hold().keeping() == Row.Keeping.TAKEN) {

@@ -13,7 +13,7 @@ import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.client.TypeCount;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
  * requests and transactions. If a change is not made, the exception explains why. Thread-safe; methods block.
  */
 public final class SpaceEditor {
-    private final SpaceView sight;
+    private final SpacePoller sight;
 
     private final ConsolePermissions permission;
 
     /** Creates an editor with the rights of this process. */
-    public SpaceEditor(SpaceView sight) {
+    public SpaceEditor(SpacePoller sight) {
         this(sight, ConsolePermissions.AS_THIS_PROCESS);
     }
 
     /** Creates an editor for a user who may have fewer rights than this process. */
-    public SpaceEditor(SpaceView sight, ConsolePermissions permission) {
+    public SpaceEditor(SpacePoller sight, ConsolePermissions permission) {
         this.permission = permission;
         this.sight = sight;
     }
@@ -52,10 +52,11 @@ public final class SpaceEditor {
      * @param leaseMillis the lease duration, or {@link Lease#FOREVER}
      */
     public long write(String className, int version, Map<String, String> values, long leaseMillis) throws Exception {
+        permission.require(Right.WRITE);
         SpaceClient space = sight.space();
         Collection<EntryType> known = version == 0
-                ? SpaceView.get(space.census()).stream().map(TypeCount::type).toList()
-                : SpaceView.get(space.onlooker().typesOf(List.of(version))).values();
+                ? SpacePoller.get(space.census()).stream().map(TypeCount::type).toList()
+                : SpacePoller.get(space.onlooker().typesOf(List.of(version))).values();
         EntryType type = known.stream()
                 .filter(each -> each.className().equals(className)
                         && each.fields().stream()
@@ -65,27 +66,25 @@ public final class SpaceEditor {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("The space does not know a class " + className
                         + " with the fields " + String.join(", ", values.keySet()) + "."));
-        permission.requireToWrite(type);
+        permission.requireToChange(type);
         List<EntryType.Field> fields = type.fields();
         byte[] @Nullable [] packed = new byte[fields.size()][];
         for (int i = 0; i < packed.length; i++) {
             String text = values.get(fields.get(i).name());
-            packed[i] = text == null ? null : ValueText.parse(fields.get(i).typeName(), text);
+            packed[i] = text == null
+                    ? null
+                    : FieldValueTextConverter.parse(fields.get(i).typeName(), text);
         }
         var entry = new PackedEntry(type, PackedFields.pack(packed));
-        SpaceView.get(space.writePacked(entry, leaseMillis));
-        return SpaceView.get(space.onlooker().look(new Question.Figures(), Answer.Figures.class))
+        SpacePoller.get(space.writePacked(entry, leaseMillis));
+        return SpacePoller.get(space.onlooker().look(new Question.Figures(), Answer.Figures.class))
                 .lastEntry();
     }
 
     /** Takes an entry out of the space. Fails if the entry is held. */
     public void take(long entry) throws Exception {
         permission.require(Right.TAKE);
-        Answer.Page page = SpaceView.get(sight.space().onlooker().look(new Question.Inspect(entry), Answer.Page.class));
-        if (page.rows().isEmpty()) {
-            throw entryNotFound(entry);
-        }
-        Row.Hold hold = page.rows().get(0).hold();
+        Row.Hold hold = changeableEntry(entry).hold();
         if (hold.keeping() != Row.Keeping.FREE) {
             String who = sight.clientName(hold.client());
             throw new IllegalArgumentException(
@@ -102,12 +101,27 @@ public final class SpaceEditor {
     /** Renews the lease of an entry for the given duration from now. */
     public void renew(long entry, long leaseMillis) throws Exception {
         permission.require(Right.WRITE);
+        changeableEntry(entry);
         SpaceLease lease = sight.space().onlooker().leaseOf(entry);
         try {
             lease.renew(leaseMillis);
         } catch (UnknownLeaseException | LeaseDeniedException e) {
             throw entryNotFound(entry);
         }
+    }
+
+    /** Returns an entry that exists and that the user may change. */
+    private Row changeableEntry(long entry) throws Exception {
+        Answer.Page page =
+                SpacePoller.get(sight.space().onlooker().look(new Question.Inspect(entry), Answer.Page.class));
+        if (page.rows().isEmpty()) {
+            throw entryNotFound(entry);
+        }
+        Row row = page.rows().get(0);
+        SpacePoller.get(sight.space().onlooker().typesOf(List.of(row.type())))
+                .values()
+                .forEach(permission::requireToChange);
+        return row;
     }
 
     /** Cancels a blocked request of any client. */
@@ -118,7 +132,7 @@ public final class SpaceEditor {
     /** Aborts a transaction of any client. */
     public void abort(long transaction) throws Exception {
         cutShort(false, transaction);
-        Answer.Transactions after = SpaceView.get(
+        Answer.Transactions after = SpacePoller.get(
                 sight.space().onlooker().look(new Question.Transactions(transaction - 1), Answer.Transactions.class));
         boolean goesOn = after.transactions().stream()
                 .anyMatch(each ->
@@ -132,7 +146,7 @@ public final class SpaceEditor {
     private void cutShort(boolean waits, long number) throws Exception {
         permission.require(Right.ADMINISTER);
         try {
-            SpaceView.get(sight.space().onlooker().cutShort(waits, number));
+            SpacePoller.get(sight.space().onlooker().cutShort(waits, number));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RequestRefused && RequestRefused.denialOf(e) == null) {
                 throw new IllegalArgumentException("The request or transaction has already ended.", e);

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * Looks up a member's rights in a space, fetching the current access rules for each call. Thread-safe; methods block.
  */
 public final class SpaceRightsLookup {
-    private final SpaceView sight;
+    private final SpacePoller sight;
     private volatile @Nullable AccessRules known;
 
     /** Creates a lookup for the given space. */
-    public SpaceRightsLookup(SpaceView sight) {
+    public SpaceRightsLookup(SpacePoller sight) {
         this.sight = sight;
     }
 
@@ -41,11 +41,11 @@ public final class SpaceRightsLookup {
 
     private AccessRules fetchRules(@Nullable AccessRules before) throws IOException {
         try {
-            String text = SpaceView.get(sight.space().onlooker().access(""));
+            String text = SpacePoller.get(sight.space().onlooker().access(""));
             return before != null && before.text().equals(text) ? before : AccessRules.parse(text);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            throw new IOException("interrupted while reading the access rules of the space", e);
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException("cannot get the access rules from the space", e);
         }

@@ -17,8 +17,11 @@ import org.gridspace.insight.Row;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.GrantedTaskEntry;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobKeyRequestEntry;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OutputEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.TaskEntry;
@@ -26,15 +29,19 @@ import org.gridspace.viewer.diagnosis.FieldValueFormat;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
 import org.gridspace.viewer.diagnosis.WaitDiagnosis;
 import org.gridspace.viewer.diagnosis.WaitExplainer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Explains why a master is waiting for a result or a worker is waiting for a task. In these cases the cause lies with
- * the tasks and workers rather than with the template. Immutable.
+ * Explains why a program is waiting for a task's result or a worker is waiting for a task. The cause of such a wait
+ * lies with the tasks and workers rather than with the template of the blocked take. Immutable.
  */
 final class TaskWaitAnalyzer {
     /** The class names of task entries. */
-    static final Set<String> CLASSES =
-            Set.of(TaskEntry.class.getName(), LaterTaskEntry.class.getName(), GrantedTaskEntry.class.getName());
+    static final Set<String> CLASSES = Set.of(
+            QueuedTaskEntry.class.getName(),
+            TaskEntry.class.getName(),
+            LaterTaskEntry.class.getName(),
+            GrantedTaskEntry.class.getName());
 
     private static final String JOB = "job";
 
@@ -55,7 +62,7 @@ final class TaskWaitAnalyzer {
         /** Returns the Java feature version that the first task requires. */
         int java() {
             String java = text("java");
-            return java.isEmpty() ? LaterTaskEntry.USUAL : LaterTaskEntry.feature(Integer.parseInt(java));
+            return java.isEmpty() ? QueuedTaskEntry.OLDEST_JAVA : LaterTaskEntry.feature(Integer.parseInt(java));
         }
 
         List<Row> free() {
@@ -66,12 +73,16 @@ final class TaskWaitAnalyzer {
 
         /** Returns a field of the first task as text. All tasks of a job have the same requirements. */
         String text(String field) {
+            return cell(field).map(cell -> FieldValueFormat.of(cell).text()).orElse("");
+        }
+
+        Optional<Cell> cell(String field) {
             Row row = rows.get(0);
             List<String> names = types.getOrDefault(row.type(), EntryType.ANY).fields().stream()
                     .map(EntryType.Field::name)
                     .toList();
             int place = names.indexOf(field);
-            return place < 0 ? "" : FieldValueFormat.of(row.cells().get(place)).text();
+            return place < 0 ? Optional.empty() : Optional.of(row.cells().get(place));
         }
 
         String count(int number) {
@@ -101,6 +112,11 @@ final class TaskWaitAnalyzer {
         if (waits && className.equals(OutputEntry.class.getName())) {
             return CompletableFuture.completedFuture(explainer.because(
                     WaitDiagnosis.OK, "The master has received everything that the job's tasks have printed.", ""));
+        } else if (waits && className.equals(JobKeyRequestEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    WaitDiagnosis.OK,
+                    "The master has given its job's key to every trusted worker that has asked for it.",
+                    ""));
         } else if (waits && className.equals(ControlEntry.class.getName())) {
             return CompletableFuture.completedFuture(explainer.because(
                     WaitDiagnosis.OK,
@@ -118,13 +134,13 @@ final class TaskWaitAnalyzer {
     }
 
     private CompletableFuture<WaitDiagnosis> ofResult(SpaceClient space, Cell job, WaitExplainer explainer) {
-        CompletableFuture<Tasks> all = rows(space, LaterTaskEntry.class, job)
-                .thenCombine(rows(space, TaskEntry.class, job), Tasks::and); // written by older masters
+        CompletableFuture<Tasks> all = rows(space, QueuedTaskEntry.class, job)
+                .thenCombine(rows(space, LaterTaskEntry.class, job), Tasks::and) // of the previous release
+                .thenCombine(rows(space, TaskEntry.class, job), Tasks::and);
         return rows(space, JobEntry.class, job)
                 .thenCombine(
                         all,
-                        (jobs, tasks) ->
-                                jobs.rows.isEmpty() ? explainer.verdict() : ofTasks(tasks, nameOf(jobs), explainer));
+                        (jobs, tasks) -> jobs.rows.isEmpty() ? explainer.verdict() : ofTasks(tasks, jobs, explainer));
     }
 
     private static CompletableFuture<Tasks> rows(SpaceClient space, Class<?> type, Cell job) {
@@ -150,7 +166,23 @@ final class TaskWaitAnalyzer {
         return " of the job “" + jobs.text("name") + "”";
     }
 
-    private WaitDiagnosis ofTasks(Tasks tasks, String ofJob, WaitExplainer explainer) {
+    /** Returns the fields of a job's entry that say whom it trusts, or null for a job of an earlier release. */
+    private static @Nullable JobSpecEntry specOf(Tasks jobs) {
+        Optional<Cell> owners = jobs.cell("trustedOwners");
+        if (owners.isEmpty()) {
+            return null;
+        }
+        var spec = new JobSpecEntry();
+        spec.user = jobs.text("user");
+        spec.trustedOwners = jobs.text("trustedOwners");
+        // A list that was cut short does not prove that a worker is untrusted.
+        spec.trustedWorkersOnly = jobs.text("trustedWorkersOnly").equals("true")
+                && FieldValueFormat.of(owners.get()).whole();
+        return spec;
+    }
+
+    private WaitDiagnosis ofTasks(Tasks tasks, Tasks jobs, WaitExplainer explainer) {
+        String ofJob = nameOf(jobs);
         int waiting = tasks.free().size();
         int running = tasks.rows.size() - waiting;
         if (tasks.rows.isEmpty()) {
@@ -161,7 +193,7 @@ final class TaskWaitAnalyzer {
         }
         String wait = tasks.count(waiting) + ofJob + (waiting == 1 ? " is waiting" : " are waiting");
         SandboxDemand level = SandboxDemand.of(tasks.text("sandbox")).orElse(SandboxDemand.PROCESS);
-        var demand = new TaskWaitReason.Requirements(tasks.java(), level, tasks.text("owner"));
+        var demand = new TaskWaitReason.Requirements(tasks.java(), level, tasks.text("owner"), null, specOf(jobs));
         TaskWaitReason cause = TaskWaitReason.of(wait, running, demand, spaceDirectory.workers());
         return explainer.because(cause.level(), cause.says(), cause.more());
     }

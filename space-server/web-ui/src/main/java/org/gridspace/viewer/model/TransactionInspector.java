@@ -10,7 +10,7 @@ import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 
-/** Lists the open transactions of a space and finds those that have held entries for some time. */
+/** Lists the open transactions of a space and finds those that have held entries for at least a few seconds. */
 final class TransactionInspector {
     private static final int MAX_FETCHED = 2_048;
     private static final int MAX_EXAMINED = 32;
@@ -67,7 +67,7 @@ final class TransactionInspector {
         boolean end = false;
         while (!end && all.size() < MAX_FETCHED) {
             Answer.Transactions page =
-                    SpaceView.get(space.onlooker().look(new Question.Transactions(after), Answer.Transactions.class));
+                    SpacePoller.get(space.onlooker().look(new Question.Transactions(after), Answer.Transactions.class));
             for (Answer.Transaction each : page.transactions()) {
                 all.add(each);
                 after = each.transaction();
@@ -88,14 +88,14 @@ final class TransactionInspector {
             return HeldEntry.NONE;
         }
         long entry = transaction.entries().get(0);
-        Answer.Page page = SpaceView.get(
+        Answer.Page page = SpacePoller.get(
                 space.onlooker().look(new Question.Browse(Filter.ALL, entry - 1, false, 1), Answer.Page.class));
         if (page.rows().isEmpty() || page.rows().get(0).entry() != entry) {
             return HeldEntry.NONE;
         }
         Row row = page.rows().get(0);
         EntryType type =
-                SpaceView.get(space.onlooker().typesOf(List.of(row.type()))).getOrDefault(row.type(), EntryType.ANY);
+                SpacePoller.get(space.onlooker().typesOf(List.of(row.type()))).getOrDefault(row.type(), EntryType.ANY);
         return new HeldEntry(entry, type.className());
     }
 

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import net.jini.core.entry.Entry;
 import org.gridspace.codec.EntryCodec;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Cell;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class FieldValueFormatTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "<script>alert(1)</script>", "שלום", "👩‍🚀", "a\u0000b\u0001"})
     void text_whole_isAsItWas(String text) {
-        byte[] value = ValueText.parse("string", text);
+        byte[] value = FieldValueTextConverter.parse("string", text);
         FieldValueFormat.DisplayValue shown = FieldValueFormat.of(new Cell(value.length, value));
         assertThat(shown.text()).isEqualTo(text);
         assertThat(shown.whole()).isTrue();
@@ -26,14 +26,14 @@ class FieldValueFormatTest {
 
     @Test
     void halfACharacter_isReplaced() {
-        byte[] value = ValueText.parse("string", "a\ud800b👩\udc00");
+        byte[] value = FieldValueTextConverter.parse("string", "a\ud800b👩\udc00");
         assertThat(FieldValueFormat.of(new Cell(value.length, value)).text()).isEqualTo("a\ufffdb👩\ufffd");
     }
 
     @Test
     void text_cutAnywhere_isItsBeginning() {
         String text = "grüße an die Erde 🌍 und weiter";
-        byte[] value = ValueText.parse("string", text);
+        byte[] value = FieldValueTextConverter.parse("string", text);
         for (int length = 1; length < value.length - 1; length++) {
             FieldValueFormat.DisplayValue shown =
                     FieldValueFormat.of(new Cell(value.length, Arrays.copyOf(value, length)));
@@ -72,7 +72,9 @@ class FieldValueFormatTest {
         FieldValueFormat.DisplayValue shown = FieldValueFormat.withParts(new Cell(value.length, value));
         assertThat(shown.says()).isEqualTo("levels = [GROUND], number = 7, street = Main St");
         assertThat(shown.parts())
-                .contains(new ValueNode("number", "7", List.of()), new ValueNode("levels", "[GROUND]", List.of()));
+                .contains(
+                        new FieldValueTreeNode("number", "7", List.of()),
+                        new FieldValueTreeNode("levels", "[GROUND]", List.of()));
         assertThat(shown.text()).startsWith("{\"class\":");
     }
 

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
@@ -93,7 +93,7 @@ final class RandomWaits {
     }
 
     private byte[] parsed(String type, String text) {
-        return values.computeIfAbsent(type + text, ignored -> ValueText.parse(type, text));
+        return values.computeIfAbsent(type + text, ignored -> FieldValueTextConverter.parse(type, text));
     }
 
     private byte[] note() {

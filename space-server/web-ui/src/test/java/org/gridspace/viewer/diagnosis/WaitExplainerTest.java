@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
@@ -30,7 +30,7 @@ class WaitExplainerTest {
     }
 
     private static Cell cell(String type, String text) {
-        byte[] value = ValueText.parse(type, text);
+        byte[] value = FieldValueTextConverter.parse(type, text);
         return new Cell(value.length, value);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
-import org.gridspace.codec.ValueText;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
@@ -32,7 +32,7 @@ class WaitWordsTest {
         return Arrays.stream(values)
                 .map(value -> value == null
                         ? null
-                        : ValueText.parse(value instanceof Integer ? "int" : "string", value.toString()))
+                        : FieldValueTextConverter.parse(value instanceof Integer ? "int" : "string", value.toString()))
                 .toArray(byte[][]::new);
     }
 

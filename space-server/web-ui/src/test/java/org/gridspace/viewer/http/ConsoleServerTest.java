@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -72,7 +73,7 @@ class ConsoleServerTest {
                 new SpaceServerConfig("a/b", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         client = SpaceClient.connect(space.address());
         client.write(new Note(EVIL), Long.MAX_VALUE).get(30, TimeUnit.SECONDS);
-        console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space));
+        console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space), Identity.ANONYMOUS);
         host = console.uri().getAuthority();
     }
 

@@ -3,6 +3,7 @@ package org.gridspace.viewer.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -11,9 +12,12 @@ import net.jini.core.entry.Entry;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobSpecEntry;
+import org.gridspace.job.Owner;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.StatusEntry;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskQueues;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -56,7 +60,7 @@ class JobInspectorTest {
         entry.sandbox = SandboxDemand.OS.toString();
         write(entry);
         for (int i = 0; i < tasks; i++) {
-            write(TaskEntry.template(job, i));
+            write(QueuedTaskEntry.template(job, i));
         }
         return job;
     }
@@ -73,7 +77,7 @@ class JobInspectorTest {
 
     private void hold(UUID job, int tasks) throws Exception {
         for (int i = 0; i < tasks; i++) {
-            assertThat(master.takeHeld(TaskEntry.template(job, i), HOUR, HOUR)
+            assertThat(master.takeHeld(QueuedTaskEntry.template(job, i), HOUR, HOUR)
                             .future()
                             .get(30, TimeUnit.SECONDS))
                     .isPresent();
@@ -81,7 +85,7 @@ class JobInspectorTest {
     }
 
     private List<JobSummary> lines(GridWorker... workers) throws Exception {
-        return new JobInspector(server.address(), List.of(workers)).lines(NOW);
+        return new JobInspector(new RemoteSpace(server.address()), List.of(workers)).lines(NOW);
     }
 
     private static GridWorker worker(String level) {
@@ -118,6 +122,49 @@ class JobInspectorTest {
         write(status);
         assertThat(lines(worker("full")).get(0).waitsFor())
                 .startsWith("1 task is waiting for a worker with Java 25, and the grid has none.");
+    }
+
+    private void currentJob(boolean trustedWorkersOnly) throws Exception {
+        var spec = new JobSpecEntry();
+        spec.job = UUID.randomUUID();
+        spec.owner = "5ec2e7";
+        spec.user = "ada";
+        spec.sandbox = SandboxDemand.OS.toString();
+        spec.trustedOwners = "lab,office";
+        spec.trustedWorkersOnly = trustedWorkersOnly ? true : null;
+        write(spec);
+        write(status(spec.job, 3, 0));
+    }
+
+    private static GridWorker current(String level, String whose) {
+        var attributes = new HashMap<>(worker(level).attributes());
+        attributes.put(Owner.ATTRIBUTE, whose);
+        attributes.put(TaskQueues.ATTRIBUTE, TaskQueues.VERSION);
+        return GridWorker.of("oak:18", attributes);
+    }
+
+    @Test
+    void jobForTrustedWorkersOnly_countsNoOtherWorkers() throws Exception {
+        currentJob(true);
+        GridWorker untrusted = current("full", "0ff1ce ada"); // only the display name is the same
+        assertThat(lines(untrusted).get(0).waitsFor())
+                .contains("for a trusted worker, but the grid has none", "trustedWorkersOnly");
+        assertThat(lines(untrusted, current("jvm", "lab lab")).get(0).waitsFor())
+                .contains("for a trusted worker with sandbox level os");
+        for (String trusted : List.of("5ec2e7 ada", "ada ada", "office office")) {
+            assertThat(lines(untrusted, current("full", trusted)).get(0).waitsFor())
+                    .contains("for a free slot", "2 slots");
+        }
+    }
+
+    @Test
+    void workersOfThePreviousRelease_doNotCountForACurrentJob() throws Exception {
+        currentJob(false);
+        assertThat(lines(worker("full")).get(0).waitsFor()).contains("earlier release", "Upgrade");
+        assertThat(lines(worker("full"), current("jvm", "ken ken")).get(0).waitsFor())
+                .contains("earlier release");
+        assertThat(lines(worker("full"), current("full", "ken ken")).get(0).waitsFor())
+                .contains("for a free slot", "2 slots");
     }
 
     @Test

@@ -9,11 +9,15 @@ import java.util.concurrent.TimeUnit;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.Owner;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.job.TaskJava;
+import org.gridspace.job.TaskQueues;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -42,7 +46,11 @@ class TaskWaitAnalyzerTest {
             TaskEntry task = TaskEntry.template(JOB, i);
             task.owner = "ada";
             task.demand(SandboxDemand.OS);
-            write(i == 0 ? task : LaterTaskEntry.of(task, TaskJava.WITH_PROGRAM + LaterTaskEntry.USUAL));
+            QueuedTaskEntry current = QueuedTaskEntry.template(JOB, i);
+            current.owner = task.owner;
+            current.demand(SandboxDemand.OS);
+            write(List.of(task, LaterTaskEntry.of(task, TaskJava.WITH_PROGRAM + LaterTaskEntry.USUAL), current)
+                    .get(i));
         }
         master.take(ResultEntry.template(JOB), HOUR);
     }
@@ -64,11 +72,11 @@ class TaskWaitAnalyzerTest {
     }
 
     private WaitDiagnosis why(GridWorker... workers) throws Exception {
-        try (var sight = new SpaceView("farm", new ServedSpace(server, List.of(), List.of(workers)))) {
+        try (var sight = new SpacePoller("farm", new ServedSpace(server, List.of(), List.of(workers)))) {
             var entries = new EntryBrowser(sight);
             var job = new EntryBrowser.FieldCondition("job", "is", "uuid", JOB.toString());
             return entries.filter(ResultEntry.class.getName(), List.of(job))
-                    .thenCompose(filter -> SpaceView.startQuery(() -> sight.diagnose(filter, true)))
+                    .thenCompose(filter -> SpacePoller.startQuery(() -> sight.diagnose(filter, true)))
                     .get(30, TimeUnit.SECONDS);
         }
     }
@@ -92,7 +100,30 @@ class TaskWaitAnalyzerTest {
     void workersOfOthers_areNamed() throws Exception {
         WaitDiagnosis verdict = why(worker("os", "own"));
         assertThat(verdict.says()).contains("the only suitable worker runs only tasks of the user who started it");
+        assertThat(verdict.more()).contains("job's owner", "level full").doesNotContain("--sandbox");
         assertThat(verdict.level()).isEqualTo(WaitDiagnosis.BAD);
+    }
+
+    @Test
+    void untrustedAndOutdatedWorkers_areNamed() throws Exception {
+        assertThat(master.take(JobEntry.template(JOB), 0).future().get(30, TimeUnit.SECONDS))
+                .isPresent();
+        var spec = new JobSpecEntry();
+        spec.job = JOB;
+        spec.name = "render";
+        spec.user = "ada";
+        spec.trustedOwners = "lab";
+        spec.trustedWorkersOnly = true;
+        write(spec);
+        assertThat(why(ofOwner("ken", TaskQueues.ATTRIBUTE)).says()).contains("for a trusted worker");
+        assertThat(why(ofOwner("lab", "unrelated")).says()).contains("earlier release");
+        assertThat(why(ofOwner("lab", TaskQueues.ATTRIBUTE)).says()).contains("for a free slot");
+    }
+
+    private static GridWorker ofOwner(String owner, String attribute) {
+        return GridWorker.of(
+                "elm:17",
+                Map.of("sandbox", "full", Owner.ATTRIBUTE, owner + " " + owner, attribute, TaskQueues.VERSION));
     }
 
     @Test

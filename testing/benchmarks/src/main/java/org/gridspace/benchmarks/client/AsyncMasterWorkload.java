@@ -23,7 +23,7 @@ final class AsyncMasterWorkload implements Workload {
         var window = new PipelinedWorkload.InFlightWindow(WINDOW);
         try {
             long start = System.nanoTime();
-            ConcurrentTakes<ChoreResult> results = take(client, tasks);
+            ConcurrentTakes<BenchmarkResultEntry> results = take(client, tasks);
             for (int i = 0; i < tasks; i++) {
                 window.enter(client.write(new BenchmarkTaskEntry(i, 0, PayloadEntry.payload(i)), Lease.FOREVER));
             }
@@ -38,9 +38,9 @@ final class AsyncMasterWorkload implements Workload {
         }
     }
 
-    private static ConcurrentTakes<ChoreResult> take(SpaceClient client, int tasks) {
+    private static ConcurrentTakes<BenchmarkResultEntry> take(SpaceClient client, int tasks) {
         int slots = Math.min(SLOTS, tasks);
-        var template = new ChoreResult();
+        var template = new BenchmarkResultEntry();
         var done = new BitSet(tasks);
         var takes = new AtomicInteger(slots);
         return ConcurrentTakes.open(

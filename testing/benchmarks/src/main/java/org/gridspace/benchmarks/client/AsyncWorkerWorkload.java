@@ -10,8 +10,9 @@ import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.client.SpaceClient;
 
 /**
- * Takes tasks and writes their results like {@link WorkerWorkload}, but with several takes in flight and without waiting for
- * the writes. Each slot runs until it takes a stop task.
+ * Takes tasks and writes their results like {@link WorkerWorkload}, but with several takes in flight and without
+ * waiting for the writes. Each concurrent take is repeated until it returns a stop task, which tells the worker to
+ * finish.
  */
 final class AsyncWorkerWorkload implements Workload {
     /** The number of takes that a worker has in flight. */
@@ -29,7 +30,7 @@ final class AsyncWorkerWorkload implements Workload {
                             if (chore.number == null || chore.number < 0) {
                                 return false;
                             }
-                            var result = new ChoreResult(chore.number, Arrays.hashCode(chore.payload));
+                            var result = new BenchmarkResultEntry(chore.number, Arrays.hashCode(chore.payload));
                             unwritten.add(client.write(result, Lease.FOREVER));
                             return true;
                         })

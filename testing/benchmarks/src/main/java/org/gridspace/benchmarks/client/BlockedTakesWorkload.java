@@ -10,7 +10,7 @@ import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 
-/** Starts {@code count} takes, each for a different key, that stay blocked until the process exits. */
+/** Starts {@code count} takes, each for a different key. The takes stay blocked until the process exits. */
 final class BlockedTakesWorkload implements Workload {
     private static final long TAKE_TIMEOUT_MILLIS = TimeUnit.HOURS.toMillis(1);
 

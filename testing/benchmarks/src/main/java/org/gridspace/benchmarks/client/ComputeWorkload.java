@@ -11,9 +11,9 @@ import org.gridspace.worker.sandbox.SandboxProcess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a CPU-bound task of the given {@code size} {@code times} times, in this process or in a sandbox. Reports the
- * elapsed time per task after warm-up, and the CPU time per task of the process that runs it. The first request
- * determines the size.
+ * Repeatedly runs a CPU-bound task, in this process or in a sandbox. The setting {@code size} is the size of the task,
+ * and {@code times} is the number of runs. Reports the elapsed time per task after warm-up, and the CPU time per task
+ * of the process that runs it. The size given in the first request applies to all later requests.
  */
 final class ComputeWorkload implements Workload {
     private static final int WARM_UPS = 20;

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a fixed number of takes in flight, one per slot. The connection's reader thread passes each entry to a
- * receiver, and the slot then starts its next take unless the receiver returns false. Thread-safe.
+ * Keeps a fixed number of takes in flight. When a take completes, the connection's reader thread passes the entry to a
+ * receiver. A new take then starts unless the receiver returns false. Thread-safe.
  *
  * @param <T> the entry type
  */

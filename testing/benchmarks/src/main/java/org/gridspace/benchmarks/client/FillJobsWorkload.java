@@ -6,8 +6,8 @@ import org.gridspace.benchmarks.order.WorkloadRequest;
 
 /**
  * Fills a space with {@link JobPart} entries for the two-field lookup benchmark. Writes {@code count} finished parts of
- * one job and a tenth as many open parts of other jobs. Spread among them are {@link #RARE} open parts of the first
- * job.
+ * one job and a tenth as many open parts of other jobs. Also writes {@link #RARE} open parts of the first job, spread
+ * among the other entries.
  */
 final class FillJobsWorkload implements Workload {
     static final String JOB = "J";

@@ -9,7 +9,7 @@ import org.gridspace.benchmarks.order.WorkloadRequest;
 
 /**
  * Measures the latency from the start of a write in one process to the return of a blocked take in another. The two
- * processes pass an entry back and forth {@code throws} times.
+ * processes pass an entry back and forth as often as the setting {@code throws} specifies.
  */
 final class HandOffWorkload implements Workload {
     private static final long TAKE_TIMEOUT_MILLIS = TimeUnit.SECONDS.toMillis(30);

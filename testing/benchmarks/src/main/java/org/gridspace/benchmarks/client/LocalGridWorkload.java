@@ -12,8 +12,8 @@ import org.gridspace.grid.Grid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits a trivial task {@code times} times to a local grid and waits for the results. The grid has one worker and
- * stops when this process exits. Confined to one thread.
+ * Submits trivial tasks to a local grid and waits for the results. The setting {@code times} is the number of tasks.
+ * The grid has one worker and stops when this process exits. Confined to one thread.
  */
 final class LocalGridWorkload implements Workload {
     private @Nullable ExecutorService executor;

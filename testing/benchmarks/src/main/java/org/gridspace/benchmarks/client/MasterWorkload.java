@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the master of a plain JavaSpaces master/worker program. One thread writes {@code tasks} tasks, each of which
- * sleeps for {@code waitMicros}, while another thread takes the results. Finally it writes a stop task for each of the
- * {@code workers} workers. Measures the time until the last result arrives, and checks that each result arrives exactly
- * once.
+ * sleeps for {@code waitMicros}, while another thread takes the results. Finally it writes a stop task for each worker;
+ * {@code workers} is their number. Measures the time until the last result arrives, and checks that each result arrives
+ * exactly once.
  */
 final class MasterWorkload implements Workload {
     private static final long TAKE_TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(1);
@@ -52,9 +52,9 @@ final class MasterWorkload implements Workload {
 
     private static void take(JavaSpace05 space, int tasks) throws Exception {
         var done = new BitSet(tasks);
-        var template = new ChoreResult();
+        var template = new BenchmarkResultEntry();
         for (int i = 0; i < tasks; i++) {
-            var result = (ChoreResult) space.take(template, null, TAKE_TIMEOUT_MILLIS);
+            var result = (BenchmarkResultEntry) space.take(template, null, TAKE_TIMEOUT_MILLIS);
             if (result == null || result.number == null || result.sum == null) {
                 throw new IllegalStateException("received only " + i + " of " + tasks + " results");
             }

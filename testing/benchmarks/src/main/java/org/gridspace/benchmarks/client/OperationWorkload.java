@@ -28,9 +28,9 @@ import org.gridspace.grid.GridLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs one {@link SpaceOperation} {@code times} times, spread over several threads that each use their own entries. On a
- * busy machine, a single thread would spend most of its time waiting to be scheduled. The parent process measures the
- * CPU time.
+ * Repeats one {@link SpaceOperation} as often as the setting {@code times} specifies. The calls are spread over several
+ * threads that each use their own entries. On a busy machine, a single thread would spend most of its time waiting to
+ * be scheduled. The parent process measures the CPU time.
  */
 final class OperationWorkload implements Workload {
     private static final int THREADS = 8;

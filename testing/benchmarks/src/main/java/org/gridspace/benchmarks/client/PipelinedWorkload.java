@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests from one thread without waiting for the replies. Each cycle consists of {@code run} writes and the
- * same number of takes. Cycles repeat for {@code millis} milliseconds, and at least one runs. A space has up to
+ * same number of takes. Cycles repeat for {@code millis} milliseconds, and at least one cycle runs. A space has up to
  * {@code window} calls in flight; Redis receives pipelines of {@code run} commands.
  */
 final class PipelinedWorkload implements Workload {

@@ -12,7 +12,9 @@ import net.jini.space.JavaSpace05;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 
-/** Creates {@code count} event registrations, each for a different key, that last until the process exits. */
+/**
+ * Creates {@code count} event registrations, each for a different key. The registrations last until the process exits.
+ */
 final class RegistrationWorkload implements Workload {
     private final List<EventRegistration> registered = new ArrayList<>();
 

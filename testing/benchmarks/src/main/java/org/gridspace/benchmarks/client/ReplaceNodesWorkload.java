@@ -7,8 +7,8 @@ import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces all {@code links} nodes of a shared list {@code times} times, and reports the sum of their numbers. Confined
- * to one thread.
+ * Repeatedly replaces all nodes of a shared list, and reports the sum of the nodes' numbers. The setting {@code links}
+ * is the length of the list, and {@code times} is the number of repetitions. Confined to one thread.
  */
 final class ReplaceNodesWorkload implements Workload {
     private @Nullable LongUnaryOperator chain;

@@ -1,14 +1,17 @@
 package org.gridspace.benchmarks.client;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.gridspace.benchmarks.order.WorkloadRequest;
+import org.gridspace.code.BlobStore;
 import org.gridspace.code.PackedTask;
-import org.gridspace.code.TaskSerializer;
-import org.gridspace.former.CodeCollector;
+import org.gridspace.code.TaskOutcomeSerializer;
+import org.gridspace.code.TaskPacker;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.worker.sandbox.Sandbox;
@@ -54,9 +57,14 @@ final class SandboxFixture {
         return List.copyOf(processes);
     }
 
-    /** Serializes a task together with its code. */
-    static PackedTask pack(Object task) {
-        return new CodeCollector().pack(task, Map.of());
+    /** Serializes a task that consists of one class, and puts that class into the jar in place of a class path. */
+    static PackedTask pack(Object task) throws IOException {
+        Class<?> type = task.getClass();
+        String file = type.getName().replace('.', '/') + ".class";
+        try (InputStream in = Objects.requireNonNull(type.getResourceAsStream("/" + file), file)) {
+            Map<String, byte[]> files = Map.of(file, in.readAllBytes());
+            return new TaskPacker(true).pack(task, type, files, BlobStore.NONE);
+        }
     }
 
     /** Runs a task, and fails unless it returns the expected result. */
@@ -69,7 +77,7 @@ final class SandboxFixture {
     }
 
     /** Serializes a value in the same way as a task result. */
-    static byte[] result(Object value) {
-        return TaskSerializer.serialize(value);
+    static byte[] result(Object value) throws IOException {
+        return TaskOutcomeSerializer.of(value);
     }
 }

@@ -8,8 +8,8 @@ import org.gridspace.code.PackedTask;
 import org.gridspace.worker.sandbox.SandboxProcess;
 
 /**
- * Starts {@code starts} sandbox processes one after another. Measures the time until each is ready for a job, and the
- * time until its first task returns.
+ * Starts as many sandbox processes as the setting {@code starts} specifies, one after another. Measures the time until
+ * each is ready for a job, and the time until its first task returns.
  */
 final class SandboxStartWorkload implements Workload {
     private static final int NUMBER = 21;

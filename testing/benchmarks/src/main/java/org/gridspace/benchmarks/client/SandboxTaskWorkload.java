@@ -8,8 +8,8 @@ import org.gridspace.code.PackedTask;
 import org.gridspace.worker.sandbox.SandboxProcess;
 
 /**
- * Runs trivial tasks back to back in each of {@code children} warmed-up sandbox processes, for {@code millis}
- * milliseconds.
+ * Runs trivial tasks back to back in warmed-up sandbox processes, for {@code millis} milliseconds. The setting
+ * {@code children} is the number of processes.
  */
 final class SandboxTaskWorkload implements Workload {
     private static final int NUMBER = 21;

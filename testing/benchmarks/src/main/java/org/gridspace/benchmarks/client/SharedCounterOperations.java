@@ -1,6 +1,9 @@
 package org.gridspace.benchmarks.client;
 
-/** The interface through which code that is not woven uses a {@link SharedCounter}. */
+/**
+ * The interface of a {@link SharedCounter}, for callers whose bytecode has not been rewritten (woven) for shared
+ * objects.
+ */
 public interface SharedCounterOperations {
     /** Increments the counter. */
     void increment();

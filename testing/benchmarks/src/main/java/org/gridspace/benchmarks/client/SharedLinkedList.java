@@ -5,8 +5,8 @@ import org.gridspace.task.SharedObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A doubly linked list of shared objects that each hold a number. {@link SharedRootObject} loads the woven version of this
- * class.
+ * A doubly linked list of shared objects that each hold a number. {@link SharedRootObject} loads this class with its
+ * bytecode rewritten (woven), so that all processes share its fields.
  */
 public final class SharedLinkedList extends SharedObject implements LongUnaryOperator {
     private static final long serialVersionUID = 1L;

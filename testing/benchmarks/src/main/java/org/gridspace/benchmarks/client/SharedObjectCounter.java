@@ -2,10 +2,10 @@ package org.gridspace.benchmarks.client;
 
 /** A distributed counter implemented as a shared object with {@code synchronized} methods. */
 final class SharedObjectCounter implements DistributedCounter {
-    private final CountingHeapPort port;
+    private final SharedObjectRequestCounter port;
     private final SharedCounterOperations tally;
 
-    private SharedObjectCounter(CountingHeapPort port, SharedCounterOperations tally) {
+    private SharedObjectCounter(SharedObjectRequestCounter port, SharedCounterOperations tally) {
         this.port = port;
         this.tally = tally;
     }

@@ -12,11 +12,11 @@ import org.gridspace.weaving.WeavingLoader;
 /**
  * A shared object that all processes of a benchmark look up by its class name.
  *
- * @param object an instance of the woven class, which callers can use only through its interfaces because it has a
- *     different class loader
+ * @param object an instance of the shared class, loaded with rewritten (woven) bytecode; callers can use it only
+ *     through its interfaces, because the class has a different class loader
  * @param port the object's connection to the space
  */
-record SharedRootObject(HeapObject object, CountingHeapPort port) {
+record SharedRootObject(HeapObject object, SharedObjectRequestCounter port) {
     private static final long LEASE_MILLIS = TimeUnit.MINUTES.toMillis(1);
     private static final long ROOT = 1;
 
@@ -50,7 +50,7 @@ record SharedRootObject(HeapObject object, CountingHeapPort port) {
         Class<?> program = Class.forName(type.getName(), true, new SharedClassLoader(type));
         HeapCalls calls = HeapCalls.named(space, program);
         HeapId id = calls.find(type.getSimpleName(), LEASE_MILLIS);
-        var port = new CountingHeapPort(calls);
+        var port = new SharedObjectRequestCounter(calls);
         return new SharedRootObject(
                 SharedHeap.open(id, port, LEASE_MILLIS).root(ROOT, () -> newInstance(program)), port);
     }

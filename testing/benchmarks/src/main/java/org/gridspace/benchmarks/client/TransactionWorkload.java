@@ -11,8 +11,8 @@ import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 
 /**
- * Runs transactions on {@code threads} threads for {@code millis} milliseconds. Each transaction takes an entry, writes
- * it back and commits. The space always has more entries than there are threads.
+ * Runs transactions for {@code millis} milliseconds, on as many threads as the setting {@code threads} specifies. Each
+ * transaction takes an entry, writes it back and commits. The space always has more entries than there are threads.
  */
 final class TransactionWorkload implements Workload {
     private static final long TRANSACTION_MILLIS = TimeUnit.MINUTES.toMillis(1);

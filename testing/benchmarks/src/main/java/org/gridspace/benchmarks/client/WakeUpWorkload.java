@@ -10,9 +10,10 @@ import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 
 /**
- * Measures how fast threads can be woken. One thread wakes {@code threads} other threads, which immediately park again;
- * the last of them wakes the first thread. This repeats for {@code millis} milliseconds. The rate is an upper bound for
- * blocking calls from several threads over one connection, because each call ends with a wake-up.
+ * Measures how fast threads can be woken. One thread wakes a number of other threads (the setting {@code threads}),
+ * which immediately park again; the last of them wakes the first thread. This repeats for {@code millis} milliseconds.
+ * The rate is an upper bound for blocking calls from several threads over one connection, because each call ends with a
+ * wake-up.
  */
 final class WakeUpWorkload implements Workload {
     @Override

@@ -11,7 +11,7 @@ import org.gridspace.benchmarks.order.WorkloadRequest;
 
 /**
  * Runs the worker of a plain JavaSpaces master/worker program. It takes tasks and writes their results until it takes a
- * stop task.
+ * stop task, which tells it to finish.
  */
 final class WorkerWorkload implements Workload {
     private static final long TAKE_TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(2);
@@ -31,7 +31,7 @@ final class WorkerWorkload implements Workload {
             if (chore.waitNanos > 0) {
                 waitFor(chore.waitNanos);
             }
-            space.write(new ChoreResult(chore.number, Arrays.hashCode(chore.payload)), null, Lease.FOREVER);
+            space.write(new BenchmarkResultEntry(chore.number, Arrays.hashCode(chore.payload)), null, Lease.FOREVER);
         }
     }
 

@@ -7,7 +7,10 @@ import java.util.Map;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 
-/** Repeatedly writes an entry and takes one on each of {@code threads} threads, for {@code millis} milliseconds. */
+/**
+ * Repeatedly writes an entry and takes one, for {@code millis} milliseconds, on as many threads as the setting
+ * {@code threads} specifies.
+ */
 final class WriteTakeWorkload implements Workload {
     @Override
     public Map<MeasuredQuantity, Double> run(ServerEndpoint server, WorkloadRequest request) throws Exception {

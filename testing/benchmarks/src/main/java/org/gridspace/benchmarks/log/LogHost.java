@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.gridspace.benchmarks.process.Supervised;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.replication.Durability;
 import org.gridspace.server.replication.RaftHost;
@@ -33,7 +34,7 @@ public final class LogHost {
     private final RaftHost host;
 
     private LogHost(Path folder) throws IOException {
-        host = RaftHost.open(RaftHostConfig.in(folder, Durability.ASYNC));
+        host = RaftHost.open(RaftHostConfig.in(folder, Durability.ASYNC, Identity.ANONYMOUS));
         host.invitations(space -> {
             RatisLog log = host.join(context(space, new CountDownLatch(1)));
             log.start();

@@ -10,6 +10,20 @@ public enum MeasuredQuantity {
     TRANSACTIONS("tx/s", true),
     /** Thread wake-ups per second. */
     WAKE_UPS("wake-ups/s", true),
+    /** The speed as a percentage of that of a thread pool. */
+    OF_THREAD_POOL("% of a thread pool", true),
+    /** The speed as a percentage of that of a parallel stream. */
+    OF_PARALLEL_STREAM("% of a parallel stream", true),
+    /** The percentage of the elapsed time that the workers spent in tasks. */
+    BUSY("% busy", true),
+    /** The rate of the slowest part of a run, as a percentage of the median rate. */
+    STEADINESS("slowest part in % of the median", true),
+    /** Elapsed time, in seconds. */
+    SECONDS("s", false),
+    /** The peak resident memory of a process in the first half of a run, in MB. */
+    PEAK_HALFWAY("peak MB halfway", false),
+    /** The peak resident memory of a process, in MB. */
+    PEAK("peak MB", false),
     /** Tasks per second, from the first write to the last result. */
     TASKS("task/s", true),
     /** Median latency of all calls, in microseconds. */

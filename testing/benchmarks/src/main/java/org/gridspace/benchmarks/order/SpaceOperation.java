@@ -1,8 +1,8 @@
 package org.gridspace.benchmarks.order;
 
 /**
- * The operations whose CPU cost is compared between two releases. Running all of them in declaration order leaves the
- * space unchanged.
+ * The operations whose CPU cost is compared between two Gridspace releases. Running all of them in declaration order
+ * leaves the space unchanged.
  */
 public enum SpaceOperation {
     /** Writes entries. */

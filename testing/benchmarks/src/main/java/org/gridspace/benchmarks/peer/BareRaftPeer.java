@@ -10,12 +10,12 @@ import org.gridspace.benchmarks.process.ChildProcess;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.process.Supervised;
 import org.gridspace.benchmarks.process.TemporaryFolder;
-import org.gridspace.benchmarks.raft.BareServer;
+import org.gridspace.benchmarks.raft.BareRaftServer;
 import org.gridspace.discovery.GridNetwork;
 
 /**
- * Starts three servers of the Raft library that Gridspace uses for replication, without a space on top. The servers
- * force each message to disk, and the benchmark uses the library's own client.
+ * Starts three servers of the Raft library that Gridspace uses for replication, without running a space on them. The
+ * servers force each message to disk, and the benchmark uses the library's own client.
  */
 public final class BareRaftPeer implements BenchmarkPeer {
     private static final int REPLICAS = 3;
@@ -42,7 +42,7 @@ public final class BareRaftPeer implements BenchmarkPeer {
                         JavaCommand.own(ServerLauncher.HEAP)
                                 .run(
                                         Supervised.class,
-                                        BareServer.class.getName(),
+                                        BareRaftServer.class.getName(),
                                         ports,
                                         number,
                                         folder.path().resolve(number).toString())));

@@ -68,7 +68,7 @@ public final class DurableSpaceCluster implements AutoCloseable {
         String name = number == 0 ? NAME : NAME + "-" + number;
         return ChildProcess.start(
                 "host " + name,
-                JavaCommand.own(ServerLauncher.HEAP)
+                JavaCommand.service(ServerLauncher.HEAP)
                         .run(
                                 Supervised.class,
                                 GridspaceServer.class.getName(),

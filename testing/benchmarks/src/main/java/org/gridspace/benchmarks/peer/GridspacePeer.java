@@ -15,7 +15,7 @@ public final class GridspacePeer implements BenchmarkPeer {
     public RunningServer start() throws IOException, InterruptedException {
         return ServerLauncher.startWithTracker(
                 name(),
-                tracker -> JavaCommand.own(ServerLauncher.HEAP)
+                tracker -> JavaCommand.service(ServerLauncher.HEAP)
                         .run(Supervised.class, GridspaceServer.class.getName(), tracker),
                 JavaCommand.own());
     }

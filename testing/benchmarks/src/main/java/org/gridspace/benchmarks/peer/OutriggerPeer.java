@@ -7,11 +7,11 @@ import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.process.Supervised;
 
 /**
- * Starts the transient Outrigger 2.2.3 and Mahalo in one process, as shipped with Apache River. River refers to
- * {@code java.rmi.activation}, which JDK 17 removed, so those classes are patched in. Clients use River's original jars
- * instead of the Gridspace build of River.
+ * Starts Apache River's in-memory JavaSpace (Outrigger 2.2.3) and its transaction manager (Mahalo) in one process.
+ * River refers to {@code java.rmi.activation}, which JDK 17 removed, so those classes are patched in. Clients use
+ * River's original jars instead of the Gridspace build of River.
  *
- * @param name selects one of the two ways to start the services
+ * @param name selects whether the services are started through River's service starter or directly
  * @param files the location of the jars
  */
 public record OutriggerPeer(PeerName name, OutriggerFiles files) implements BenchmarkPeer {
@@ -52,7 +52,7 @@ public record OutriggerPeer(PeerName name, OutriggerFiles files) implements Benc
         return new JavaCommand(serverOptions(tracker), classPath)
                 .run(
                         Supervised.class,
-                        FlatServices.class.getName(),
+                        RiverServicesMain.class.getName(),
                         "com.sun.jini.mahalo.TransientMahaloImpl",
                         files.file("mahalo.config"),
                         "com.sun.jini.outrigger.TransientOutriggerImpl",

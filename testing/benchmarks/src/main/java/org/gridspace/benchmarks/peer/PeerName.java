@@ -19,7 +19,19 @@ public enum PeerName {
     /** A JVM without a sandbox. */
     JVM("plain jvm"),
     /** Apache Ratis on its own, without a space. */
-    RAFT("bare raft");
+    RAFT("bare raft"),
+    /** Gridspace with {@code Grid.local} instead of separate services. */
+    LOCAL("local"),
+    /** A JDK thread pool. */
+    THREADS("threads"),
+    /** Hazelcast's executor service. */
+    HAZELCAST("hazelcast"),
+    /** Apache Ignite's compute grid. */
+    IGNITE("ignite"),
+    /** Dask, if it is installed. */
+    DASK("dask"),
+    /** Ray, if it is installed. */
+    RAY("ray");
 
     private final String text;
 

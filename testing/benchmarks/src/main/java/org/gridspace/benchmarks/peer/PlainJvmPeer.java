@@ -2,7 +2,9 @@ package org.gridspace.benchmarks.peer;
 
 import org.gridspace.benchmarks.process.JavaCommand;
 
-/** The baseline for sandbox benchmarks: a plain JVM that runs the same computation. It needs no server. */
+/**
+ * The baseline for sandbox benchmarks: a plain JVM that runs the same computation as the sandbox. It needs no server.
+ */
 public final class PlainJvmPeer implements BenchmarkPeer {
     @Override
     public PeerName name() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the Gridspace space of a given release. The server is started by that release's own benchmark classes. The
- * clients run the workloads of this release with the library of the given release. Immutable.
+ * clients run the workloads of the current build with the client library of the given release. Immutable.
  *
  * @param name the name in the report
  * @param jars the class path of the release

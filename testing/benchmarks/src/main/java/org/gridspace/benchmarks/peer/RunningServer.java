@@ -12,7 +12,7 @@ import org.gridspace.benchmarks.process.CpuTimeSample;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.jspecify.annotations.Nullable;
 
-/** A running server and the client processes that were started for it. Confined to one thread. */
+/** A running benchmark server and the client processes that were started for it. Confined to one thread. */
 public final class RunningServer implements AutoCloseable {
     private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(1);
 
@@ -70,7 +70,8 @@ public final class RunningServer implements AutoCloseable {
     /** Returns the server's heap usage in bytes after a garbage collection. */
     public long heapUsed() throws MeasurementFailedException, InterruptedException {
         if (server == null) {
-            throw new MeasurementFailedException("this peer has no server process");
+            throw new MeasurementFailedException(
+                    "cannot measure the server's heap, because this benchmark peer runs without a server process");
         }
         try {
             server.send("heap");

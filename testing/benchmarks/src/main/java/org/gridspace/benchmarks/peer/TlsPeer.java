@@ -44,7 +44,7 @@ public final class TlsPeer implements BenchmarkPeer {
                     keys, new Member("bench", "bench", Set.of(Role.ADMIN), "bench"), Clock.systemUTC());
             ChildProcess server = ChildProcess.start(
                     name().text(),
-                    JavaCommand.own(ServerLauncher.HEAP, option).run(Supervised.class, TlsPeer.class.getName()));
+                    JavaCommand.service(ServerLauncher.HEAP, option).run(Supervised.class, TlsPeer.class.getName()));
             ServerLauncher.awaitReady(server);
             return new RunningServer(
                     name(), server, "jini://" + keys.tracker().orElseThrow(), JavaCommand.own(option), folder::close);

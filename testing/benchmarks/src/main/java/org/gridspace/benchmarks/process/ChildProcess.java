@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -33,8 +34,15 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts {@code command}. Error messages refer to the process as {@code name}. */
     public static ChildProcess start(String name, List<String> command) throws IOException {
-        var child = new ChildProcess(
-                name, new ProcessBuilder(command).redirectErrorStream(true).start());
+        return start(name, command, Map.of());
+    }
+
+    /** Starts {@code command} with additional environment variables. */
+    public static ChildProcess start(String name, List<String> command, Map<String, String> environment)
+            throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        var child = new ChildProcess(name, builder.start());
         var reader = new Thread(child::read, "gridspace-output-" + name);
         reader.setDaemon(true);
         reader.start();

@@ -19,6 +19,10 @@ import java.util.stream.Stream;
  * @param classPath the jars and directories on the class path
  */
 public record JavaCommand(List<String> options, List<String> classPath) {
+    /** The same options as in the launcher script. */
+    public static final List<String> SERVICE_COMPILER_OPTIONS =
+            List.of("-XX:FreqInlineSize=60", "-XX:InlineSmallCode=500");
+
     private static final List<String> COMMON = List.of(collector(), "-XX:-UsePerfData", "-XX:MetaspaceSize=64m");
 
     private static final List<String> INHERITED_OPTION_PREFIXES = List.of(
@@ -47,6 +51,12 @@ public record JavaCommand(List<String> options, List<String> classPath) {
                 Stream.concat(Stream.of(options), inheritedOptions().stream()).toList(), ownClassPath());
     }
 
+    /** Like {@link #own}, with the compiler options that the launcher gives to a Gridspace host or worker. */
+    public static JavaCommand service(String... options) {
+        return own(Stream.concat(Stream.of(options), SERVICE_COMPILER_OPTIONS.stream())
+                .toArray(String[]::new));
+    }
+
     /**
      * Returns the options of this JVM that child processes inherit to start quickly. These include the class archive
      * and huge pages from the launcher, and the JIT settings from tests.
@@ -66,6 +76,11 @@ public record JavaCommand(List<String> options, List<String> classPath) {
                 .filter(option -> option.matches("-XX:\\+Use(G1|Z|Shenandoah|Parallel)GC"))
                 .findFirst()
                 .orElse("-XX:+UseSerialGC");
+    }
+
+    /** Returns the path of the {@code java} program that runs this process. */
+    public static String executable() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     /** Returns the class path of this process. */
@@ -90,7 +105,7 @@ public record JavaCommand(List<String> options, List<String> classPath) {
     /** Returns the command line that runs {@code mainClass} with the given arguments. */
     public List<String> run(Class<?> mainClass, String... arguments) {
         var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(executable());
         command.addAll(COMMON);
         command.addAll(options);
         command.add("-cp");

@@ -10,9 +10,9 @@ import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Main class of a server process that wraps another main class. It prints {@code @ready} when the other main method has
- * returned, answers the command {@code heap} with the bytes in use after a garbage collection, and exits when standard
- * input is closed.
+ * Main class of a server process that wraps another main class. It prints {@code @ready} when the wrapped main method
+ * has returned, answers the command {@code heap} with the bytes in use after a garbage collection, and exits when
+ * standard input is closed.
  *
  * <p>This class is added to the class path of third-party servers, so it depends only on the JDK.
  */

@@ -11,8 +11,8 @@ import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.peer.PeerName;
 
 /**
- * Collects the measured values by metric and peer in round order, and the reasons for missing measurements. Confined to
- * one thread.
+ * Collects the measured values for each metric and compared system (peer), in the order of the rounds. Also records why
+ * a measurement is missing. Confined to one thread.
  */
 public final class BenchmarkResults {
     private final Map<Metric, Map<PeerName, List<Double>>> values = new LinkedHashMap<>();
@@ -113,6 +113,11 @@ public final class BenchmarkResults {
     /** Returns whether any value was measured for the peer. */
     public boolean has(PeerName peer) {
         return values.values().stream().anyMatch(byPeer -> byPeer.containsKey(peer));
+    }
+
+    /** Returns whether a measurement of the peer has failed. */
+    public boolean hasFailed(PeerName peer) {
+        return problems.values().stream().anyMatch(byPeer -> byPeer.containsKey(peer));
     }
 
     /** Returns one line for each measurement that could not be made. */

@@ -36,16 +36,21 @@ public final class JsonReportWriter {
 
     private static Map<String, Object> metric(Metric metric, BenchmarkResults results) {
         var rounds = new LinkedHashMap<String, Object>();
+        var ratios = new LinkedHashMap<String, Object>();
         for (PeerName peer : PeerName.values()) {
             List<Double> values = results.values(metric, peer);
             if (!values.isEmpty()) {
                 rounds.put(peer.text(), values);
+            }
+            if (peer != PeerName.GRIDSPACE) {
+                results.ratio(metric, peer).ifPresent(ratio -> ratios.put(peer.text(), ratio));
             }
         }
         var object = new LinkedHashMap<String, Object>();
         object.put("work", metric.work());
         object.put("figure", metric.figure().text());
         object.put("rounds", rounds);
+        object.put("ratios", ratios);
         results.ratio(metric, PeerName.OUTRIGGER).ifPresent(ratio -> object.put("ratioToOutrigger", ratio));
         return object;
     }

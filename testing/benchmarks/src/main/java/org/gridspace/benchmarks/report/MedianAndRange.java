@@ -15,7 +15,7 @@ public record MedianAndRange(double low, double median, double high) {
         List<Double> sorted = values.stream().sorted().toList();
         int size = sorted.size();
         if (size == 0) {
-            throw new IllegalArgumentException("the list of values is empty");
+            throw new IllegalArgumentException("cannot compute a median: the list of values is empty");
         }
         double median = size % 2 == 1 ? sorted.get(size / 2) : (sorted.get(size / 2 - 1) + sorted.get(size / 2)) / 2;
         return new MedianAndRange(sorted.get(0), median, sorted.get(size - 1));

@@ -3,7 +3,7 @@ package org.gridspace.benchmarks.report;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 
 /**
- * Identifies one line of the report table.
+ * Identifies one line of the benchmark report by its benchmark case and the measured quantity.
  *
  * @param work the name of the benchmark case
  * @param figure the quantity that was measured

@@ -1,7 +1,10 @@
 package org.gridspace.benchmarks.report;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.gridspace.benchmarks.peer.PeerName;
 
 /**
@@ -45,6 +48,29 @@ public record PerformanceTarget(
         String text =
                 times == 1 ? "not below " + peer.text() : "≥ " + NumberFormatter.text(times) + " × " + peer.text();
         return new PerformanceTarget(metric, text, true, times, results -> results.ratio(metric, peer));
+    }
+
+    /**
+     * Returns the target that Gridspace is at least {@code times} times as good as each of the peers. The target counts as
+     * not measured if one of them was not measured.
+     */
+    public static PerformanceTarget timesBestOf(Metric metric, double times, List<PeerName> peers) {
+        String text = (times == 1 ? "not below " : "≥ " + NumberFormatter.text(times) + " × ")
+                + peers.stream().map(PeerName::text).collect(Collectors.joining(", "));
+        return new PerformanceTarget(metric, text, true, times, results -> {
+            List<MedianAndRange> ratios = peers.stream()
+                    .flatMap(peer -> results.ratio(metric, peer).stream())
+                    .toList();
+            return ratios.size() < peers.size()
+                    ? Optional.empty()
+                    : ratios.stream().min(Comparator.comparingDouble(MedianAndRange::median));
+        });
+    }
+
+    /** Returns the target that the Gridspace value is at most {@code times} times the value of {@code peer}. */
+    public static PerformanceTarget atMostTimes(Metric metric, double times, PeerName peer) {
+        String text = "≤ " + NumberFormatter.text(times) + " × " + peer.text();
+        return new PerformanceTarget(metric, text, false, times, results -> results.cost(metric, peer));
     }
 
     /** Returns the target that the Gridspace value is at least {@code limit}. */

@@ -3,17 +3,28 @@ package org.gridspace.benchmarks.report;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.gridspace.benchmarks.peer.PeerName;
 
 /**
- * Prints benchmark results as a table with one line per metric. The columns show each peer, the ratio to Outrigger and
- * the performance targets.
+ * Prints benchmark results as a table with one line per metric and one column per compared system. The table also shows
+ * the ratios between the systems, and the performance targets.
  */
 public final class ReportTable {
     private static final String GAP = "  ";
     private static final String NO_VALUE = "–";
+
+    /** The layouts in which a table shows the ratios between Gridspace and other systems. */
+    public enum Ratios {
+        /** One column shows the ratio to Outrigger. */
+        TO_OUTRIGGER,
+        /** A line below each metric shows the ratio to every peer. */
+        TO_EVERY_PEER
+    }
 
     private ReportTable() {}
 
@@ -21,17 +32,18 @@ public final class ReportTable {
      * Prints {@code results} under the heading {@code title}, followed by notes on the test conditions and the reasons
      * for missing measurements.
      */
-    public static void print(PrintWriter out, String title, BenchmarkResults results, List<PerformanceTarget> targets) {
+    public static void print(
+            PrintWriter out, String title, BenchmarkResults results, List<PerformanceTarget> targets, Ratios ratios) {
         List<PeerName> peers =
                 Arrays.stream(PeerName.values()).filter(results::has).toList();
+        Set<Metric> metrics = new LinkedHashSet<>(results.metrics());
+        targets.forEach(target -> metrics.add(target.metric()));
         List<List<String>> rows = new ArrayList<>();
-        rows.add(headings(title, peers));
-        for (Metric metric : results.metrics()) {
-            rows.add(row(results, metric, peers, targets));
-        }
-        for (PerformanceTarget target : targets) {
-            if (!results.metrics().contains(target.metric())) {
-                rows.add(missing(target, peers, results));
+        rows.add(headings(title, peers, ratios));
+        for (Metric metric : metrics) {
+            rows.add(row(results, metric, peers, targets, ratios));
+            if (ratios == Ratios.TO_EVERY_PEER) {
+                ratioRow(results, metric, peers).ifPresent(rows::add);
             }
         }
         align(rows).forEach(out::println);
@@ -40,25 +52,33 @@ public final class ReportTable {
         out.flush();
     }
 
-    private static List<String> headings(String title, List<PeerName> peers) {
+    private static List<String> headings(String title, List<PeerName> peers, Ratios ratios) {
         List<String> headings = new ArrayList<>();
         headings.add(title);
         peers.forEach(peer -> headings.add(peer.text()));
-        headings.add("ratio to outrigger");
+        if (ratios == Ratios.TO_OUTRIGGER) {
+            headings.add("ratio to outrigger");
+        }
         headings.add("to reach");
         return headings;
     }
 
     private static List<String> row(
-            BenchmarkResults results, Metric metric, List<PeerName> peers, List<PerformanceTarget> targets) {
+            BenchmarkResults results,
+            Metric metric,
+            List<PeerName> peers,
+            List<PerformanceTarget> targets,
+            Ratios ratios) {
         List<String> row = new ArrayList<>();
         row.add(metric.text());
         for (PeerName peer : peers) {
             row.add(results.spread(metric, peer).map(MedianAndRange::text).orElse(NO_VALUE));
         }
-        row.add(results.ratio(metric, PeerName.OUTRIGGER)
-                .map(MedianAndRange::text)
-                .orElse(NO_VALUE));
+        if (ratios == Ratios.TO_OUTRIGGER) {
+            row.add(results.ratio(metric, PeerName.OUTRIGGER)
+                    .map(MedianAndRange::text)
+                    .orElse(NO_VALUE));
+        }
         row.add(targets.stream()
                 .filter(target -> target.metric().equals(metric))
                 .map(target -> target.line(results))
@@ -66,14 +86,21 @@ public final class ReportTable {
         return row;
     }
 
-    /** Returns the line for a target whose metric was not measured for any peer. */
-    private static List<String> missing(PerformanceTarget target, List<PeerName> peers, BenchmarkResults results) {
+    /** Returns the line with the median ratio to each peer, or empty if there is nothing to compare. */
+    private static Optional<List<String>> ratioRow(BenchmarkResults results, Metric metric, List<PeerName> peers) {
         List<String> row = new ArrayList<>();
-        row.add(target.metric().text());
-        peers.forEach(peer -> row.add(NO_VALUE));
-        row.add(NO_VALUE);
-        row.add(target.line(results));
-        return row;
+        for (PeerName peer : peers) {
+            row.add(results.ratio(metric, peer)
+                    .filter(ratio -> peer != PeerName.GRIDSPACE)
+                    .map(ratio -> NumberFormatter.text(ratio.median()) + " ×")
+                    .orElse(""));
+        }
+        if (row.stream().allMatch(String::isEmpty)) {
+            return Optional.empty();
+        }
+        row.add(0, "  speed-up of gridspace");
+        row.add("");
+        return Optional.of(row);
     }
 
     /** Formats rows as lines with aligned columns. */

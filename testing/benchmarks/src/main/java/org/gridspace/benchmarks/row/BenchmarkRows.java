@@ -3,7 +3,7 @@ package org.gridspace.benchmarks.row;
 import java.util.List;
 import org.gridspace.benchmarks.peer.PeerName;
 
-/** Lists all benchmark rows in the order in which they run. */
+/** Lists all benchmarks (each a {@link BenchmarkRow}) in the order in which they run. */
 public final class BenchmarkRows {
     /** The JavaSpaces implementations: Gridspace and both variants of Outrigger. */
     static final List<PeerName> SPACES = List.of(PeerName.GRIDSPACE, PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT);
@@ -21,7 +21,7 @@ public final class BenchmarkRows {
                 new WakeUpRow(),
                 new PipelinedRow(),
                 new BatchRow(),
-                new EncryptedRow(),
+                new TlsOverheadRow(),
                 new KeyedAccessRow(),
                 new HandOffRow(),
                 new TransactionRow(),

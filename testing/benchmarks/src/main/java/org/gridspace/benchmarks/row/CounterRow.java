@@ -15,8 +15,8 @@ import org.gridspace.benchmarks.report.Metric;
 import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
- * Measures a counter that one or four processes increment. Compares {@code synchronized n++} on a shared object with a
- * lock, an update and an unlock in Redis.
+ * Measures how fast one or four processes can increment a shared counter. Compares {@code synchronized n++} on a shared
+ * object with a lock, an update and an unlock in Redis.
  */
 final class CounterRow implements BenchmarkRow {
     private static final int MANY = 4;

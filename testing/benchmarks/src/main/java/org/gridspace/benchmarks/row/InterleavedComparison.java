@@ -17,9 +17,9 @@ import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RunningServer;
 
 /**
- * Compares peers in alternating turns of a few tenths of a second, so that other load on the machine affects them
- * equally. Each round uses new processes, because the speed of JIT-compiled code varies by a few percent between
- * processes. Confined to one thread.
+ * Measures the compared systems alternately, for a few tenths of a second at a time, so that other load on the machine
+ * affects them equally. Each round uses new processes, because the speed of JIT-compiled code varies by a few percent
+ * between processes. Confined to one thread.
  */
 final class InterleavedComparison {
     private final Map<PeerName, RunningServer> servers;

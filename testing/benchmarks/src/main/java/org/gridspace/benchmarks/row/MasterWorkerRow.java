@@ -14,9 +14,9 @@ import org.gridspace.benchmarks.report.Metric;
 import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
- * Measures task throughput with a master process and 1, 2 or 4 worker processes. Every peer runs the same plain
- * JavaSpaces program, which uses blocking calls. Trivial tasks are also measured with an asynchronous program; peers
- * without an asynchronous API run the plain program instead.
+ * Measures task throughput with a master process and 1, 2 or 4 worker processes. Every compared system runs the same
+ * plain JavaSpaces program, which uses blocking calls. Trivial tasks are also measured with an asynchronous program;
+ * systems without an asynchronous API run the plain program instead.
  */
 final class MasterWorkerRow implements BenchmarkRow {
     private static final int[] WORKERS = {1, 2, 4};

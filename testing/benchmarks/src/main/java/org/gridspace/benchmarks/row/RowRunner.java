@@ -17,8 +17,8 @@ import org.gridspace.benchmarks.report.BenchmarkResults;
 import org.gridspace.server.replication.Durability;
 
 /**
- * Starts the servers for one benchmark row, measures the peers in turn, and stops every process that it started. Each
- * row has its own instance. Confined to one thread.
+ * Runs one benchmark (a {@link BenchmarkRow}): starts the servers of the compared systems, measures one system after
+ * another, and stops all processes that it started. Each benchmark has its own runner. Confined to one thread.
  */
 public final class RowRunner implements AutoCloseable {
     private final List<BenchmarkPeer> peers;

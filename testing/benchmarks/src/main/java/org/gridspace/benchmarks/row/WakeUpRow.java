@@ -8,8 +8,8 @@ import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
- * Measures how many threads per second a process can wake when it does nothing else. Like the TCP echo, this is a
- * baseline for blocking calls.
+ * Measures how many threads per second a process can wake when it does nothing else. The rate is a baseline for
+ * blocking calls, as is the round trip to a TCP echo server.
  */
 final class WakeUpRow implements BenchmarkRow {
     private static final int[] THREADS = {1, 4, 16};

@@ -6,8 +6,8 @@ import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.MeasurementFailedException;
 
 /**
- * Warms up a new server and its client. When a small and a large space are compared, filling alone would warm up the
- * large one much more than the small one.
+ * Warms up the JIT compilers of a new server and its client. Without this step, a large space would have an advantage
+ * over a small one, because filling the large space warms up the JIT compilers for longer.
  */
 final class WarmUp {
     private static final long THREADS = 4;

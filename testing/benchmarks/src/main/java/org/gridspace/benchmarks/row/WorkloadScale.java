@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * The sizes and durations of the benchmark workloads.
  *
- * @param rounds how often each measurement is repeated, with the peers taking turns
+ * @param rounds how often each measurement is repeated, alternating between the compared systems
  * @param millis the duration of a time-limited measurement
- * @param entryCounts the numbers of entries for rows that vary the size of the space, in ascending order
+ * @param entryCounts the numbers of entries for benchmarks that vary the size of the space, in ascending order
  * @param tasks the number of trivial tasks
  * @param waitingTasks the number of tasks that sleep for 5 ms
  * @param roundTrips the number of round trips in the hand-off benchmark

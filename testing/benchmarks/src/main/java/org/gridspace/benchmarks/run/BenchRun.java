@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.gridspace.benchmarks.grid.TaskBenchmark;
+import org.gridspace.benchmarks.grid.TaskRow;
 import org.gridspace.benchmarks.peer.BareRaftPeer;
 import org.gridspace.benchmarks.peer.BenchmarkPeer;
 import org.gridspace.benchmarks.peer.GridspacePeer;
@@ -25,8 +27,8 @@ import org.gridspace.benchmarks.row.BenchmarkRows;
 import org.gridspace.benchmarks.row.RowRunner;
 
 /**
- * Runs the selected benchmark rows one after another. Each row starts and stops its own servers and clients. Confined
- * to one thread.
+ * Runs the selected benchmarks one after another. Each benchmark of a space starts and stops its own servers and
+ * clients. The task benchmarks run last and share one table. Confined to one thread.
  */
 public final class BenchRun {
     private final BenchOptions options;
@@ -47,19 +49,45 @@ public final class BenchRun {
      * @throws IOException if the JSON file cannot be written
      */
     public boolean run() throws IOException, InterruptedException {
-        List<BenchmarkPeer> peers = peers();
         var results = new BenchmarkResults();
         List<PerformanceTarget> targets = new ArrayList<>();
-        for (BenchmarkRow row : BenchmarkRows.all()) {
-            if (options.rows().isEmpty() || options.rows().contains(row.name())) {
-                results.addAll(measure(row, peers));
-                targets.addAll(row.targets(options.scale()));
-                if (options.json() != null) {
-                    JsonReportWriter.write(options.json(), results, targets);
-                }
+        List<BenchmarkRow> rows = BenchmarkRows.all().stream()
+                .filter(row -> options.rows().isEmpty() || options.rows().contains(row.name()))
+                .toList();
+        List<BenchmarkPeer> peers = rows.isEmpty() ? List.of() : peers();
+        for (BenchmarkRow row : rows) {
+            results.addAll(measure(row, peers));
+            targets.addAll(row.targets(options.scale()));
+            save(results, targets);
+        }
+        List<TaskRow> taskRows = TaskRow.selectedBy(options.rows());
+        if (!taskRows.isEmpty()) {
+            List<PerformanceTarget> taskTargets =
+                    taskRows.stream().flatMap(row -> row.targets().stream()).toList();
+            BenchmarkResults measured = new TaskBenchmark(options.tasks(), progress)
+                    .run(taskRows, options.without(), options.scale().rounds());
+            print(TaskRow.ALL, measured, taskTargets, ReportTable.Ratios.TO_EVERY_PEER);
+            results.addAll(measured);
+            targets.addAll(taskTargets);
+            save(results, targets);
+            if (measured.hasFailed(PeerName.GRIDSPACE) || measured.hasFailed(PeerName.LOCAL)) {
+                return false; // even if other rounds have met the targets
             }
         }
         return targets.stream().allMatch(target -> target.verdict(results) == PerformanceTarget.Verdict.MET);
+    }
+
+    private void save(BenchmarkResults results, List<PerformanceTarget> targets) throws IOException {
+        if (options.json() != null) {
+            JsonReportWriter.write(options.json(), results, targets);
+        }
+    }
+
+    private void print(
+            String name, BenchmarkResults results, List<PerformanceTarget> targets, ReportTable.Ratios ratios) {
+        ReportTable.print(out, name + ": median (range of the rounds)", results, targets, ratios);
+        out.println();
+        out.flush();
     }
 
     private BenchmarkResults measure(BenchmarkRow row, List<BenchmarkPeer> peers)
@@ -68,9 +96,7 @@ public final class BenchRun {
         try (var runner = new RowRunner(peers, options.scale(), results, progress)) {
             row.run(runner);
         }
-        ReportTable.print(out, row.name() + ": median (range of the rounds)", results, row.targets(options.scale()));
-        out.println();
-        out.flush();
+        print(row.name(), results, row.targets(options.scale()), ReportTable.Ratios.TO_OUTRIGGER);
         return results;
     }
 
@@ -89,7 +115,8 @@ public final class BenchRun {
         peers.add(new TcpEchoPeer());
         peers.add(new PlainJvmPeer());
         peers.add(new BareRaftPeer());
-        peers.removeIf(peer -> options.without().contains(peer.name()));
+        peers.removeIf(
+                peer -> peer.name() != PeerName.GRIDSPACE && options.without().contains(peer.name()));
         return peers;
     }
 }

@@ -30,9 +30,10 @@ import org.gridspace.child.image.SandboxImage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the CPU time that the servers and clients of two releases use for the same operations. The releases take
- * turns, and CPU time is largely unaffected by other load on the machine. Each pair of runs uses new processes, because
- * the speed of JIT-compiled code varies by a few percent between processes. Confined to one thread.
+ * Compares the CPU time that the servers and clients of two releases use for the same operations. Other load on the
+ * machine has little effect on the result, because the releases are measured alternately and CPU time hardly depends on
+ * that load. Each pair of runs uses new processes, because the speed of JIT-compiled code varies by a few percent
+ * between processes. Confined to one thread.
  */
 public final class ReleaseComparison {
     private static final List<Line> IN_MEMORY = Stream.concat(

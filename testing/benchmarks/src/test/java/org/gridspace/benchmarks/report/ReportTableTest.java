@@ -38,7 +38,12 @@ class ReportTableTest {
     @Test
     void print_always_hasColumnsOfThoseThatWereMeasured() {
         var text = new StringWriter();
-        ReportTable.print(new PrintWriter(text), "median (range over the rounds)", results, targets);
+        ReportTable.print(
+                new PrintWriter(text),
+                "median (range over the rounds)",
+                results,
+                targets,
+                ReportTable.Ratios.TO_OUTRIGGER);
         assertThat(text.toString().lines())
                 .containsExactly(
                         "median (range over the rounds)  gridspace         outrigger  ratio to outrigger  to reach",
@@ -49,6 +54,29 @@ class ReportTableTest {
     }
 
     @Test
+    void print_withRatiosToEveryPeer_showsTheFactorByWhichGridspaceIsBetter() {
+        var tasks = new BenchmarkResults();
+        Map.of(PeerName.GRIDSPACE, 9_000.0, PeerName.THREADS, 90_000.0, PeerName.RAY, 1_000.0)
+                .forEach((peer, rate) -> tasks.add("trivial", peer, Map.of(MeasuredQuantity.TASKS, rate)));
+        Map.of(PeerName.GRIDSPACE, 2.0, PeerName.RAY, 3.0)
+                .forEach((peer, seconds) -> tasks.add("chain", peer, Map.of(MeasuredQuantity.SECONDS, seconds)));
+        tasks.add("delay", PeerName.GRIDSPACE, Map.of(MeasuredQuantity.BUSY, 90.0));
+        tasks.addNote("dask is missing");
+        var target = PerformanceTarget.times(new Metric("trivial", MeasuredQuantity.TASKS), 3, PeerName.RAY);
+        var text = new StringWriter();
+        ReportTable.print(new PrintWriter(text), "grid", tasks, List.of(target), ReportTable.Ratios.TO_EVERY_PEER);
+        assertThat(text.toString().lines())
+                .containsExactly(
+                        "grid                     gridspace  threads  ray    to reach",
+                        "trivial, task/s          9000       90 k     1000   ≥ 3 × ray: met (9)",
+                        "  speed-up of gridspace             0.1 ×    9 ×",
+                        "chain, s                 2          –        3",
+                        "  speed-up of gridspace                      1.5 ×",
+                        "delay, % busy            90         –        –",
+                        "dask is missing");
+    }
+
+    @Test
     void json_always_hasEveryRoundAndVerdict(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("bench.json");
         JsonReportWriter.write(file, results, targets);
@@ -56,6 +84,8 @@ class ReportTableTest {
         JsonNode first = all.get("metrics").get(0);
         assertThat(first.get("rounds").get("gridspace").get(1).asDouble()).isEqualTo(22_000);
         assertThat(first.get("ratioToOutrigger").get("median").asDouble()).isEqualTo(5.25);
+        assertThat(first.get("ratios").get("outrigger").get("median").asDouble())
+                .isEqualTo(5.25);
         assertThat(all.get("targets").findValuesAsText("verdict")).containsExactly("met", "not measured");
         assertThat(all.get("notAvailable").get(0).asText())
                 .isEqualTo("batch, gridspace: not available: there are none");

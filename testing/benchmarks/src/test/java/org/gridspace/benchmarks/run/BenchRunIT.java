@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.benchmarks.grid.TaskOptions;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.row.WorkloadScale;
 import org.gridspace.testkit.BuiltDistribution;
@@ -105,7 +106,7 @@ class BenchRunIT {
             var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
             int exitCode = 1;
             try {
-                var options = new BenchOptions(List.of(args[0]), scale, without, null);
+                var options = new BenchOptions(List.of(args[0]), scale, without, null, TaskOptions.NONE);
                 boolean reached = new BenchRun(options, new PrintWriter(text), line -> {}).run();
                 out.println(text);
                 assertThat(reached)

@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.gridspace.benchmarks.grid.TaskOptions;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.row.WorkloadScale;
@@ -29,7 +30,7 @@ class KilledBenchIT {
         public static void main(String[] args) throws Exception {
             var without = EnumSet.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT);
             new BenchRun(
-                            new BenchOptions(List.of("write-take"), LONG, without, null),
+                            new BenchOptions(List.of("write-take"), LONG, without, null, TaskOptions.NONE),
                             new PrintWriter(new StringWriter()),
                             line -> {})
                     .run();

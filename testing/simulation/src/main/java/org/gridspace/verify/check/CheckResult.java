@@ -3,7 +3,7 @@ package org.gridspace.verify.check;
 import java.util.List;
 
 /**
- * The result of checking a history.
+ * The result of checking a recorded history of client operations for violations of the space's guarantees.
  *
  * @param violations the violations found, simplest first
  * @param undecided the number of partitions that were too complex to check within the state limit

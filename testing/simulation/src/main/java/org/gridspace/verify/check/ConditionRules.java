@@ -11,9 +11,9 @@ import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedRequest;
 
 /**
- * Checks waits and signals on lock conditions. A waiter must return with the lock and may be woken only by a signal
- * sent after it started to wait, and a signal must wake a waiter if there is one. A lock has one owner at a time, so
- * its fencing tokens order these operations.
+ * Checks waits and signals on lock conditions. A waiter must own the lock when it returns, and may be woken only by a
+ * signal that was sent after it started to wait. A signal must wake a waiter if there is one. A lock has one owner at a
+ * time, so its fencing tokens order these operations.
  */
 final class ConditionRules {
     private final History history;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventRules {
     private final History history;
-    private final VisibilityChanges changes;
+    private final EntryVisibilityHistory changes;
     private final List<Violation> violations = new ArrayList<>();
 
     /** A registration, the events delivered to it and the operation that cancelled it. */
@@ -38,14 +38,14 @@ final class EventRules {
             this.listen = listen;
         }
 
-        boolean covers(VisibilityChanges.Change change) {
+        boolean covers(EntryVisibilityHistory.Change change) {
             return listen.keys().contains(change.item().key())
                     && (listen.kind() != EventKind.WRITTEN || !change.isReturn())
                     && change.from() > operation.responded().order();
         }
     }
 
-    EventRules(History history, VisibilityChanges changes) {
+    EventRules(History history, EntryVisibilityHistory changes) {
         this.history = history;
         this.changes = changes;
     }
@@ -113,7 +113,7 @@ final class EventRules {
     }
 
     /** Returns the changes that certainly happened and whose events must have been delivered by now. */
-    private Stream<VisibilityChanges.Change> due(Registration registration) {
+    private Stream<EntryVisibilityHistory.Change> due(Registration registration) {
         long heard = registration.end != null && registration.end.action() instanceof RecordedRequest.Unlisten end
                 ? end.heardUpTo()
                 : 0;
@@ -121,12 +121,12 @@ final class EventRules {
     }
 
     private void checkEach(Registration registration) {
-        List<VisibilityChanges.Change> awaited = new ArrayList<>(changes.certain());
+        List<EntryVisibilityHistory.Change> awaited = new ArrayList<>(changes.certain());
         awaited.removeIf(change -> change.isReturn() || !registration.covers(change));
         Map<Long, Integer> times = new HashMap<>();
         for (EventDelivery delivery : registration.delivered) {
             int time = times.merge(delivery.item(), 1, Integer::sum);
-            VisibilityChanges.Change appearance = changes.appearance(delivery.item());
+            EntryVisibilityHistory.Change appearance = changes.appearance(delivery.item());
             if (appearance == null || time > maxEvents(registration, delivery, appearance)) {
                 add(
                         registration,
@@ -135,7 +135,7 @@ final class EventRules {
                 return;
             }
             awaited.removeIf(change -> change.item().id() == delivery.item());
-            for (VisibilityChanges.Change change : awaited) {
+            for (EntryVisibilityHistory.Change change : awaited) {
                 if (change.to() < appearance.from()) {
                     add(
                             registration,
@@ -158,7 +158,8 @@ final class EventRules {
     }
 
     /** Returns the maximum number of events that an entry can have caused by the time of a delivery. */
-    private long maxEvents(Registration registration, EventDelivery delivery, VisibilityChanges.Change appearance) {
+    private long maxEvents(
+            Registration registration, EventDelivery delivery, EntryVisibilityHistory.Change appearance) {
         long before = delivery.at().order();
         boolean releases = registration.listen.kind() == EventKind.AVAILABLE;
         if (!registration.listen.keys().contains(appearance.item().key())

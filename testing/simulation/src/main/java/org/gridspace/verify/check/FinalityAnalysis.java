@@ -16,8 +16,10 @@ import org.gridspace.verify.history.ScopedSessionInfo;
  *
  * <ul>
  *   <li>its session did not fail;
- *   <li>the space replied to a later request of the same session, so it had received the acknowledgement;
- *   <li>the client stayed alive and could reach the space for long enough, however long the space was down.
+ *   <li>the space replied to a later request of the same session, and had therefore received the client's
+ *       acknowledgement of the take;
+ *   <li>the client stayed alive and could reach the space for long enough to acknowledge the take, however long the
+ *       space was down in between.
  * </ul>
  *
  * <p>A take under a transaction becomes final with the commit.

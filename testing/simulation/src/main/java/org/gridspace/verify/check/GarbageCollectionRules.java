@@ -16,8 +16,8 @@ import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedRequest;
 
 /**
- * Checks the garbage collection of shared objects. No node that a holder (a process that uses the heap) references or
- * can reach may be collected, and all unreachable nodes must be collected by the end of the history.
+ * Checks the garbage collection of shared objects. A node must not be collected while a process that uses the heap (a
+ * holder) can reach it. All unreachable nodes must be collected by the end of the history.
  */
 final class GarbageCollectionRules {
     /** The time for which a holder can stay out of contact before the space forgets it. */

@@ -7,13 +7,14 @@ import org.gridspace.verify.history.Operation;
 import org.gridspace.verify.history.RecordedRequest;
 
 /**
- * Checks a history for violations of the space's guarantees. Simple rules run first, because their violations are easy
- * to explain. A linearizability search follows for each partition of the history; keys that no transaction or batch
- * connects are independent of each other.
+ * Checks a recorded history of client operations for violations of the space's guarantees. Simple rules run first,
+ * because their violations are easy to explain. A linearizability search follows for each partition of the history;
+ * entry keys are independent of each other unless a transaction or batch uses them together.
  *
  * <p>The search is the algorithm of Wing and Gong (1993) with Lowe's cache of visited states (2017) and two further
- * optimizations. An operation that changes nothing is linearized as soon as it fits. Events that clients cannot observe
- * (unknown outcomes, expiry of leases and sessions) are tried only when an operation needs them.
+ * optimizations. An operation that changes nothing is linearized as soon as its result is valid in the current state.
+ * Events that clients cannot observe (unknown outcomes, expiry of leases and sessions) are tried only when an operation
+ * needs them.
  */
 public final class HistoryChecker {
     /** Default number of states that the search visits before it reports a partition as undecided. */
@@ -46,7 +47,7 @@ public final class HistoryChecker {
             violations.addAll(new MonitorRules(history, heap).violations());
         }
         if (history.operations().stream().anyMatch(HistoryChecker::needsVisibilityChanges)) {
-            var changes = new VisibilityChanges(history);
+            var changes = new EntryVisibilityHistory(history);
             violations.addAll(new EventRules(history, changes).violations());
             violations.addAll(new MatchSetRules(history, changes, new FinalityAnalysis(history)).violations());
         }

@@ -18,8 +18,9 @@ import org.gridspace.verify.history.ScopedSessionInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a history that can be checked independently: all operations on a group of keys that transactions and
- * batches connect. Entries, transactions and operations are renumbered from 0 within a partition. Immutable.
+ * A part of a recorded history that can be checked independently. It contains all operations on one group of entry
+ * keys; keys that a transaction or batch uses together are in the same group. Entries, transactions and operations are
+ * renumbered from 0 within a partition. Immutable.
  */
 final class HistoryPartition {
     final History history;

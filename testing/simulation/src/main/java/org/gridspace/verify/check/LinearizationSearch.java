@@ -14,8 +14,8 @@ import org.gridspace.verify.check.HistoryPartition.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches depth-first for a valid sequential order of a partition's operations, skipping states that it has already
- * visited.
+ * Searches depth-first for a valid sequential order of the operations in one {@link HistoryPartition}, skipping states
+ * that it has already visited.
  */
 final class LinearizationSearch {
     /** The outcome of a search. */

@@ -11,17 +11,17 @@ import org.gridspace.verify.history.RecordedEntry;
 import org.gridspace.verify.history.RecordedRequest;
 
 /**
- * Checks each match set, across all of its pages. An entry may appear only once, and only if it was visible at some
- * time between the first request and the last reply. It must appear if it was visible the whole time. See
- * {@code JavaSpace05.contents}.
+ * Checks each match set (the result of a query), across all of its pages. An entry may appear only once, and only if it
+ * was visible at some time between the first request and the last reply. It must appear if it was visible the whole
+ * time. See {@code JavaSpace05.contents}.
  */
 final class MatchSetRules {
     private final History history;
-    private final VisibilityChanges changes;
+    private final EntryVisibilityHistory changes;
     private final FinalityAnalysis finality;
     private final List<Violation> violations = new ArrayList<>();
 
-    MatchSetRules(History history, VisibilityChanges changes, FinalityAnalysis finality) {
+    MatchSetRules(History history, EntryVisibilityHistory changes, FinalityAnalysis finality) {
         this.history = history;
         this.changes = changes;
         this.finality = finality;
@@ -56,7 +56,7 @@ final class MatchSetRules {
         if (changes.isWrittenIn(id, contents.transaction())) { // A transaction sees its own writes before it commits.
             return true;
         }
-        VisibilityChanges.Change appearance = changes.appearance(id);
+        EntryVisibilityHistory.Change appearance = changes.appearance(id);
         return appearance != null
                 && contents.keys().contains(appearance.item().key())
                 && appearance.from() < reader.responded().order()
@@ -71,7 +71,7 @@ final class MatchSetRules {
      * temporarily.
      */
     private void checkComplete(Operation reader, RecordedRequest.Contents contents, List<Long> found) {
-        for (VisibilityChanges.Change change : changes.certain()) {
+        for (EntryVisibilityHistory.Change change : changes.certain()) {
             RecordedEntry item = change.item();
             if (!change.isReturn()
                     && !item.canExpire()

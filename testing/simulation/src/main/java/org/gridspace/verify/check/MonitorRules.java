@@ -17,8 +17,8 @@ import org.gridspace.verify.history.RecordedRequest;
 
 /**
  * Checks the monitors of shared objects. All rules for locks apply. In addition, changes made inside a monitor must
- * precede those of later owners and must be visible to them on entry, and a step may be refused with a deadlock error
- * only if there is a deadlock.
+ * precede those of later owners and must be visible to them on entry, and a request may be refused with a deadlock
+ * error only if there is a deadlock.
  */
 final class MonitorRules {
     private static final int NONE = -1;

@@ -13,9 +13,10 @@ import org.gridspace.verify.history.ScopedSessionInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks scoped sessions. Such a session may access only entries with its key, and requests sent after its transaction
- * was confirmed to have ended must fail. The linearizability search checks the rest: no operation of the session takes
- * effect after that end.
+ * Checks the operations of scoped sessions (the restricted sessions of tasks) in a recorded history. Such a session may
+ * access only entries with the key that it was opened for. Its requests must fail if they were sent after the end of
+ * its transaction was confirmed. The linearizability search checks the rest: no operation of the session takes effect
+ * after the transaction has ended.
  */
 final class ScopedSessionRules {
     private final History history;

@@ -13,8 +13,8 @@ import org.gridspace.verify.history.SharedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconstructs the sequence of changes to the shared heap from a history. Replies report the change number of each
- * step, and the final reply reports all of them. Immutable.
+ * Reconstructs the sequence of changes to the shared heap from a history. The reply to each heap request (step) reports
+ * the number of the change that the request made, and the final reply reports the numbers of all changes. Immutable.
  */
 final class SharedHeapHistory {
     /** Operations that reveal a contradiction: one step with two change numbers, or one change number for two steps. */

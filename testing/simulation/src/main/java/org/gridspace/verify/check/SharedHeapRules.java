@@ -12,9 +12,9 @@ import org.gridspace.verify.history.SharedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what processes see of a shared heap. Each view must equal the state of the heap after a single change, and
- * must not be older than any reply that was received before the request was sent. Steps must be atomic, and each reply
- * must report all changes made by other processes.
+ * Checks what processes see of a shared heap. Each view must equal the state that the heap had after one particular
+ * change, and must not be older than any reply that was received before the request was sent. Requests to the heap must
+ * be atomic, and each reply must report all changes made by other processes.
  */
 final class SharedHeapRules {
     private final History history;

@@ -25,7 +25,8 @@ import org.gridspace.verify.history.RecordedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes history actions through the JavaSpaces API and converts their outcomes into history results. Thread-safe.
+ * Executes a test client's requests through the JavaSpaces API, and converts their outcomes into the results that a
+ * history records. Thread-safe.
  */
 final class ActionExecutor {
     private final Grid grid;

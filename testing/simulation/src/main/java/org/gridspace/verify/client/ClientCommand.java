@@ -3,7 +3,7 @@ package org.gridspace.verify.client;
 import java.io.Serializable;
 import org.gridspace.verify.history.RecordedRequest;
 
-/** A command from the parent process to a client process. */
+/** A command that the verifying process sends to a test client process. */
 public sealed interface ClientCommand extends Serializable {
     /**
      * Runs a sequence of random writes, takes, reads and transactions until {@link Halt} arrives.

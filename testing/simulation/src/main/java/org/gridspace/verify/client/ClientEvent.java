@@ -5,8 +5,8 @@ import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedRequest;
 
 /**
- * A report from a client process to its parent. Times come from {@link System#nanoTime}, which all processes on a Linux
- * machine share.
+ * A report that a test client process sends to the verifying process, which started it. Times come from
+ * {@link System#nanoTime}, which all processes on a Linux machine share.
  */
 public sealed interface ClientEvent extends Serializable {
     /**

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Main class of a test client process. The arguments are the tracker address, the client's own address, the space name,
- * and the number above which the client numbers its operations, entries and transactions.
+ * and the offset for the numbers that the client assigns to its operations, entries and transactions.
  */
 public final class ClientProgram {
     private final RecordingCaller caller;

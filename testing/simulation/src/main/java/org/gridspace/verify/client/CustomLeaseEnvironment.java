@@ -3,7 +3,10 @@ package org.gridspace.verify.client;
 import org.gridspace.client.session.ClientConfig;
 import org.gridspace.client.session.ClientEnvironment;
 
-/** The real client environment, but with a custom session lease and heartbeat and acknowledgement intervals. */
+/**
+ * The client library's normal environment, with custom values for the session lease, the heartbeat interval and the
+ * acknowledgement interval.
+ */
 public final class CustomLeaseEnvironment extends ClientEnvironment {
     private static final int HEARTBEATS_PER_LEASE = 3;
     private static final long NEVER_MILLIS = 3_600_000;

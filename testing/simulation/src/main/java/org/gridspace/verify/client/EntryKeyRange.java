@@ -6,8 +6,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * The range of entry keys that one round uses, grouped in pairs. A transaction uses only the keys of one pair, so the
- * checker can check each pair separately.
+ * The range of entry keys that one round of fault injection uses, grouped in pairs. A transaction uses only the keys of
+ * one pair, so the checker can check each pair separately.
  *
  * @param first the lowest key
  * @param pairs the number of pairs, at least 1

@@ -38,7 +38,8 @@ final class RecordingCaller {
         try {
             return calls.sessions();
         } catch (RemoteException e) {
-            throw new IllegalStateException("cannot get the session although the client has connected before", e);
+            throw new IllegalStateException(
+                    "the test client has lost its session with the space and cannot open a new one", e);
         }
     }
 }

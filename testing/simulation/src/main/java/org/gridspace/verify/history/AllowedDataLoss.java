@@ -1,7 +1,7 @@
 package org.gridspace.verify.history;
 
 /**
- * A loss of the most recently acknowledged operations, which is allowed after a power failure with
+ * A loss of the most recently acknowledged operations. Such a loss is allowed after a power failure with
  * {@code --durability async}.
  *
  * @param since operations that completed before this moment keep their effects

@@ -1,7 +1,7 @@
 package org.gridspace.verify.history;
 
 /**
- * The delivery of an event to a listener.
+ * Records that an event was delivered to a listener.
  *
  * @param at when the event was delivered
  * @param registration the registration's number

@@ -2,7 +2,10 @@ package org.gridspace.verify.history;
 
 import java.io.Serializable;
 
-/** The wait with which a step on the shared heap ends. */
+/**
+ * Describes what a recorded request to the shared heap (a step) waits for at its end: a monitor, a signal, a change or
+ * nothing.
+ */
 public sealed interface HeapStepWait extends Serializable {
     /** The step does not wait. */
     record None() implements HeapStepWait {

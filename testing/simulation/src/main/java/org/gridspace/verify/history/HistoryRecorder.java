@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records a history as it happens. Thread-safe: if one call completes before another starts, it gets the earlier
- * moment.
+ * Records client operations in a {@link History} as they happen. Thread-safe: if one call completes before another
+ * starts, the first call gets the earlier {@link HistoryTime}.
  */
 public final class HistoryRecorder {
     private final LongSupplier millis;

@@ -2,7 +2,10 @@ package org.gridspace.verify.history;
 
 import java.util.Locale;
 
-/** The kinds of step that a holder, a process that holds references, performs on the garbage-collected heap. */
+/**
+ * The kinds of request that a simulated process sends to the heap in the garbage collection test. Such a process is
+ * called a holder, because it holds references.
+ */
 public enum HolderStepKind {
     /** Creates the root objects. Refused if another holder created them first. */
     FOUND,

@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.util.Comparator;
 
 /**
- * A field of an object that clients share. Its value is the number of the step that last wrote it.
+ * A field of an object that clients share. Its value is the number of the request (heap step) that last wrote it.
  *
  * @param object the object's number, starting at 1
  * @param field the field's index, starting at 0

@@ -51,7 +51,9 @@ public enum FaultKind {
             case FULL_DISK -> new FullDiskFault(cluster);
             case SLOW_DISK -> new SlowDiskFault(cluster, context);
             case OLD_COPY -> new StaleDirectoryFault(cluster, context, timeline);
-            case CLIENTS -> throw new IllegalStateException("CLIENTS is not a host fault");
+            case CLIENTS ->
+                throw new IllegalStateException(
+                        "the fault kind CLIENTS affects clients and cannot be injected into a host");
         };
     }
 }

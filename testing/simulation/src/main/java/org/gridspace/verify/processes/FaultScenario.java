@@ -3,7 +3,7 @@ package org.gridspace.verify.processes;
 import java.io.IOException;
 import java.util.List;
 
-/** The sequence of workload and faults in one round of a campaign. Confined to one thread. */
+/** Defines the client workload and the faults of one round of a {@link FaultCampaign}. Confined to one thread. */
 interface FaultScenario {
     /**
      * Runs the scenario.

@@ -11,9 +11,9 @@ import org.gridspace.verify.history.RecordedEntry;
 import org.gridspace.verify.history.RecordedRequest;
 
 /**
- * Runs one round with a host fault. The clients work on keys that are reserved for the round while the fault is
- * injected. Every client must be served again, including takes that were already waiting. The fault is then healed and
- * the remaining entries are taken. Confined to one thread.
+ * Runs one test round in which a fault is injected into a host. While the fault is injected, the clients use entry keys
+ * that are reserved for the round. The space must resume serving every client, and must also answer the takes that were
+ * already waiting. The fault is then healed and the remaining entries are taken. Confined to one thread.
  */
 final class HostFaultScenario implements FaultScenario {
     /** Number of keys reserved for each round. The highest ones are used by the waiting takes. */

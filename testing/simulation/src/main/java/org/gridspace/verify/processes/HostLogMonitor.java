@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 
 /**
  * Parses the hosts' logs to track the replicas, the leader and the feature level of the space under test. The patterns
- * must match the log messages of both this release and the previous one, because an upgrade test runs hosts of both.
- * Thread-safe.
+ * must match the log messages of both this release and the previous one, because an upgrade test runs hosts of both
+ * releases. Thread-safe.
  */
 final class HostLogMonitor {
     private static final Pattern SPACE_STARTED =

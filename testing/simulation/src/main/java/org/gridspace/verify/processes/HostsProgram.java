@@ -38,7 +38,8 @@ public final class HostsProgram {
         }
         for (SpaceHost host : hosts) {
             if (!host.awaitLeader(TIMEOUT) || !host.awaitRegistered(TIMEOUT)) {
-                throw new IOException("a host did not get a leader or register with the tracker in time");
+                throw new IOException(
+                        "timed out waiting for a test host's space to elect a leader and register with the tracker");
             }
         }
         out.println("READY");

@@ -16,7 +16,8 @@ final class LoopbackTopology implements NetworkTopology {
 
     @Override
     public void disconnect(int machine) {
-        throw new UnsupportedOperationException("cannot disconnect processes that share the loopback interface");
+        throw new UnsupportedOperationException(
+                "cannot disconnect processes that share the loopback interface; this fault needs network namespaces (root and iproute2)");
     }
 
     @Override

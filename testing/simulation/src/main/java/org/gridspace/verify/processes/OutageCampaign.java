@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Repeatedly kills hosts just after a client has taken an entry and restarts them later. Entries that a surviving
+ * Repeatedly kills hosts just after a client has taken an entry, and restarts the hosts later. Entries that a surviving
  * client received must stay taken, and every other entry must be present exactly once. An outage consists mostly of
  * waiting, so many host groups run in parallel. Closing the campaign removes all processes and temporary files.
  */

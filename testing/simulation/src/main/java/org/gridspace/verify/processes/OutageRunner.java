@@ -76,7 +76,7 @@ final class OutageRunner {
                     .take(load.threads(), end - load.beforeNanos(), threads, first::countDown, () -> isKilled));
         }
         if (!first.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new IOException(group + ": the first takes did not return in time");
+            throw new IOException(group + ": timed out waiting for the takes that precede the outage");
         }
         LockSupport.parkNanos(end - System.nanoTime());
         isKilled = true;

@@ -25,7 +25,10 @@ import org.gridspace.client.session.SpaceRoutes;
 import org.gridspace.verify.client.CustomLeaseEnvironment;
 import org.gridspace.verify.client.TestEntry;
 
-/** An in-process client that uses one space throughout an outage and records which entries were written and taken. */
+/**
+ * A test client in the verifying process. It uses one space before, during and after an outage, and records which
+ * entries were written and taken.
+ */
 final class OutageSpaceClient {
     static final String SURVIVING_CLIENT = "a client that survived the outage";
     static final String LATER_CLIENT = "a client that connected after the outage";

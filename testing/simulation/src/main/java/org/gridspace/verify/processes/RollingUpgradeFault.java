@@ -41,7 +41,8 @@ final class RollingUpgradeFault implements Fault {
                 "the space is at feature level " + release.level(), () -> cluster.level() == release.level());
         for (long tasks : jobs.stop()) {
             if (tasks == 0) {
-                throw new ServiceFailureException("a master received no results");
+                throw new ServiceFailureException(
+                        "a master program received no task results during the rolling upgrade");
             }
         }
     }

@@ -24,7 +24,7 @@ final class ShellCommands {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            throw new IOException("interrupted while waiting for a shell command", e);
         }
         return output;
     }

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Replaces a follower's data directory with an old copy. Only the leader has the operations that were acknowledged
  * since the copy was made, and the leader is down for a while. If the follower trusted the old copy, it would form a
- * majority with the third host and lose those operations. Before that, the fault starts a second instance with the copy
- * alongside the original, which must refuse to run.
+ * majority with the third host and lose those operations. Before replacing the directory, the fault starts a second
+ * host on the copy while the original host is running. The second host must refuse to run.
  */
 final class StaleDirectoryFault implements Fault {
     private final ProcessCluster cluster;

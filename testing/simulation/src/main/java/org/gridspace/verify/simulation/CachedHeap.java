@@ -198,7 +198,8 @@ final class CachedHeap {
         var reported = new HashSet<Long>();
         for (HeapNews.Node node : news.nodes()) {
             if (!reported.add(node.node())) {
-                throw new IllegalStateException("a reply reports node " + node.node() + " twice");
+                throw new IllegalStateException(
+                        "a reply from the simulated space reports the shared object " + node.node() + " twice");
             }
             Copy copy = nodes.remove(node.node());
             absent.remove(node.node());

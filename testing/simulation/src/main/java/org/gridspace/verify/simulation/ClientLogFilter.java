@@ -14,7 +14,7 @@ final class ClientLogFilter {
     private static final List<Logger> LOGGERS = List.of(
             Logger.getLogger("org.gridspace.client.session.Session"),
             Logger.getLogger("org.gridspace.client.session.SessionLoop"),
-            Logger.getLogger("org.gridspace.client.session.UnreconciledSessionState"));
+            Logger.getLogger("org.gridspace.client.session.EndedSessionReporter"));
 
     private ClientLogFilter() {}
 

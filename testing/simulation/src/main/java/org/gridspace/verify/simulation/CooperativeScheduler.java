@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules the threads of a simulation so that only one runs at a time. A thread that has to wait runs simulation
- * events on its own stack until an event resumes some thread; if that is the same thread, no context switch is needed.
- * The main thread only monitors progress, because a thread that blocks on something outside the simulation would block
- * all others forever.
+ * events on its own stack until an event resumes some thread; if the resumed thread is the waiting one, no context
+ * switch is needed. The main thread only monitors progress, because a thread that blocks on something outside the
+ * simulation would block all other threads forever.
  */
 final class CooperativeScheduler {
     private static final int MAX_STALLED_POLLS = 10;

@@ -68,17 +68,24 @@ final class EventWorkload {
                         .typed()
                         .watch(
                                 listen.keys().stream()
-                                        .map(key -> Query.like(Parcel.with(key)))
+                                        .map(key -> Query.like(SimulatedEntry.with(key)))
                                         .toList(),
                                 this::found);
                 return new OperationResult.Registered(0);
             }
             EventRegistration registration = listen.kind() == EventKind.WRITTEN
                     ? client.space()
-                            .notify(Parcel.with(listen.keys().get(0)), null, this::heard, listen.leaseMillis(), null)
+                            .notify(
+                                    SimulatedEntry.with(listen.keys().get(0)),
+                                    null,
+                                    this::heard,
+                                    listen.leaseMillis(),
+                                    null)
                     : client.space()
                             .registerForAvailabilityEvent(
-                                    listen.keys().stream().map(Parcel::with).toList(),
+                                    listen.keys().stream()
+                                            .map(SimulatedEntry::with)
+                                            .toList(),
                                     null,
                                     listen.kind() == EventKind.VISIBLE,
                                     this::heard,
@@ -90,17 +97,17 @@ final class EventWorkload {
 
         private void heard(RemoteEvent event) throws RemoteException {
             if (isRedelivered() && context.kernel().percent(5)) {
-                throw new RemoteException("busy");
+                throw new RemoteException("simulated failure of an event listener");
             }
             try {
                 boolean identifiesEntry = event instanceof AvailabilityEvent;
                 Entry entry = identifiesEntry ? ((AvailabilityEvent) event).getEntry() : null;
                 recordDelivery(
                         event.getSequenceNumber(),
-                        entry == null ? 0 : Parcel.idOf(entry),
+                        entry == null ? 0 : SimulatedEntry.idOf(entry),
                         !identifiesEntry || ((AvailabilityEvent) event).isVisibilityTransition());
             } catch (net.jini.core.entry.UnusableEntryException e) {
-                throw new IllegalStateException("cannot read the entry of an event", e);
+                throw new IllegalStateException("a simulated client cannot read the entry that an event delivered", e);
             }
         }
 
@@ -117,8 +124,8 @@ final class EventWorkload {
             return outlivesSessions || client.lastSession() == session && client.hasSession();
         }
 
-        private void found(Parcel parcel) {
-            recordDelivery(++lastWatched, Parcel.idOf(parcel), true);
+        private void found(SimulatedEntry entry) {
+            recordDelivery(++lastWatched, SimulatedEntry.idOf(entry), true);
         }
 
         private void recordDelivery(long sequence, long item, boolean visibility) {

@@ -14,7 +14,10 @@ import org.gridspace.failure.TransactionEnded;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.verify.history.OperationResult;
 
-/** Converts exceptions of the client library into history results, according to what each exception guarantees. */
+/**
+ * Converts exceptions of the client library into the results that a history records, according to whether each
+ * exception guarantees that the operation had no effect.
+ */
 final class ExceptionClassifier {
     private ExceptionClassifier() {}
 

@@ -7,9 +7,10 @@ import org.gridspace.vocabulary.heap.HeapGcAction;
 import org.gridspace.vocabulary.heap.HeapLimits;
 
 /**
- * Runs the final phase of the garbage collection workload, after all faults have healed. A new holder is suspended for
- * almost the maximum allowed time, misses a collection, and then reads its objects. By then the space has forgotten all
- * earlier holders. After that holder exits, a last one requests collections and reads which nodes remain.
+ * Runs the final phase of the garbage collection workload, after all faults have healed. A new holder (a process that
+ * references shared objects) is suspended for almost the maximum allowed time, misses a collection, and then reads its
+ * objects. By then the space has forgotten all earlier holders. After the new holder exits, a final holder requests
+ * collections and reads which nodes remain.
  */
 final class FinalGcScenario {
     /** Maximum duration of the scenario. */
@@ -46,7 +47,7 @@ final class FinalGcScenario {
     }
 
     private void runSuspendedHolder(SimulatedClient client) {
-        HeapHolder holder = withAnObject(client);
+        SimulatedReferenceHolder holder = withAnObject(client);
         context.kernel().inMillis(SUSPENDED_MILLIS - INTERVAL_MILLIS, () -> {
             SimulatedClient last = clients.get();
             last.start(() -> runLastHolder(last));
@@ -60,7 +61,7 @@ final class FinalGcScenario {
     }
 
     private void runLastHolder(SimulatedClient client) {
-        HeapHolder holder = withAnObject(client);
+        SimulatedReferenceHolder holder = withAnObject(client);
         collect(holder, client);
         client.machine().sleep(1_000 * INTERVAL_MILLIS);
         collect(holder, client);
@@ -72,8 +73,8 @@ final class FinalGcScenario {
         context.kernel().inMillis(0, onFinished);
     }
 
-    private HeapHolder withAnObject(SimulatedClient client) {
-        var holder = new HeapHolder(client);
+    private SimulatedReferenceHolder withAnObject(SimulatedClient client) {
+        var holder = new SimulatedReferenceHolder(client);
         long object = context.gcState().nextObject();
         require(holder.ensureRoots()
                 && holder.link(List.of(GcHeapLayout.node(object, GcHeapLayout.NULL, GcHeapLayout.NULL))));
@@ -81,7 +82,7 @@ final class FinalGcScenario {
         return holder;
     }
 
-    private static void collect(HeapHolder holder, SimulatedClient client) {
+    private static void collect(SimulatedReferenceHolder holder, SimulatedClient client) {
         long after = holder.epoch();
         while (!holder.collect(after)) {
             holder.reportReferences(new HeapGcAction.Has(holder.lastRequestedCollection(), holder.own(), true));
@@ -91,7 +92,8 @@ final class FinalGcScenario {
 
     private static void require(boolean isDone) {
         if (!isDone) {
-            throw new IllegalStateException("a holder's step failed after all faults had healed");
+            throw new IllegalStateException(
+                    "a request for shared objects failed although all simulated faults had ended");
         }
     }
 }

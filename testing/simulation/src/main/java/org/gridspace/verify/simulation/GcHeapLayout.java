@@ -12,8 +12,8 @@ import org.gridspace.vocabulary.heap.HeapReference;
 
 /**
  * Builds the nodes of the garbage-collected test heap. Objects have positive numbers and arrays have negative numbers.
- * A collection would process such a small heap in one increment, so some nodes have many empty slots, which force it to
- * pause during marking and sweeping.
+ * A collection would process such a small heap in one increment, so some nodes have many empty slots, which force the
+ * collection to pause during marking and sweeping.
  */
 final class GcHeapLayout {
     static final int SLOTS = 2;

@@ -7,8 +7,8 @@ import java.util.List;
 import org.gridspace.vocabulary.heap.HeapLimits;
 
 /**
- * The state that all heap holders of a simulation share outside the space: the step budget, the node numbers and the
- * objects that are being handed over.
+ * The state that the simulated processes of the garbage collection test share outside the space: the number of
+ * remaining steps, the node numbers, and the objects that one process is handing to another.
  */
 final class GcWorkloadState {
     /**

@@ -38,13 +38,14 @@ final class HeldEntryWorkload {
                 new RecordedRequest.Begin(number, lease), OperationResult.Done::new); // the take starts the transaction
         Held<?>[] held = new Held<?>[1];
         client.execute(take, () -> {
-            PendingMatch<Held<Parcel>> pending =
-                    client.space().client().takeHeld(Parcel.with(take.keys().get(0)), take.timeoutMillis(), lease);
+            PendingMatch<Held<SimulatedEntry>> pending = client.space()
+                    .client()
+                    .takeHeld(SimulatedEntry.with(take.keys().get(0)), take.timeoutMillis(), lease);
             machine.await(pending.future(), Long.MAX_VALUE);
             held[0] = pending.future().get().orElse(null);
             return held[0] == null
                     ? new OperationResult.Nothing()
-                    : new OperationResult.Found(List.of(Parcel.idOf(held[0].entry())));
+                    : new OperationResult.Found(List.of(SimulatedEntry.idOf(held[0].entry())));
         });
         if (held[0] == null) {
             return;
@@ -83,7 +84,7 @@ final class HeldEntryWorkload {
             List<RecordedEntry> writes = profile.lastWrites();
             client.execute(new RecordedRequest.Commit(number, writes), () -> {
                 long lease = writes.isEmpty() ? Lease.FOREVER : writes.get(0).leaseMillis();
-                var commit = held.commit(writes.stream().map(Parcel::of).toList(), lease);
+                var commit = held.commit(writes.stream().map(SimulatedEntry::of).toList(), lease);
                 machine.await(commit, Long.MAX_VALUE);
                 commit.get();
                 return new OperationResult.Done();

@@ -25,10 +25,11 @@ final class JavaSpaceApi implements SpaceApi {
     @Override
     public void write(List<RecordedEntry> items) throws Exception {
         if (items.size() == 1) {
-            space.write(Parcel.of(items.get(0)), transaction, items.get(0).leaseMillis());
+            space.write(
+                    SimulatedEntry.of(items.get(0)), transaction, items.get(0).leaseMillis());
         } else {
             space.write(
-                    items.stream().map(Parcel::of).toList(),
+                    items.stream().map(SimulatedEntry::of).toList(),
                     transaction,
                     items.stream().map(RecordedEntry::leaseMillis).toList());
         }
@@ -37,25 +38,29 @@ final class JavaSpaceApi implements SpaceApi {
     @Override
     public List<Long> match(RecordedRequest.Match match) throws Exception {
         if (SpaceApi.isBatch(match)) {
-            List<Parcel> templates = match.keys().stream().map(Parcel::with).toList();
+            List<SimulatedEntry> templates =
+                    match.keys().stream().map(SimulatedEntry::with).toList();
             Collection<?> taken = space.take(templates, transaction, match.timeoutMillis(), match.most());
-            return taken.stream().map(entry -> Parcel.idOf((Entry) entry)).toList();
+            return taken.stream()
+                    .map(entry -> SimulatedEntry.idOf((Entry) entry))
+                    .toList();
         }
-        Entry found = one(match, Parcel.with(match.keys().get(0)));
-        return found == null ? List.of() : List.of(Parcel.idOf(found));
+        Entry found = one(match, SimulatedEntry.with(match.keys().get(0)));
+        return found == null ? List.of() : List.of(SimulatedEntry.idOf(found));
     }
 
     @Override
     public MatchSetCursor read(RecordedRequest.Contents contents) throws Exception {
-        List<Parcel> templates = contents.keys().stream().map(Parcel::with).toList();
+        List<SimulatedEntry> templates =
+                contents.keys().stream().map(SimulatedEntry::with).toList();
         MatchSet entries = space.contents(templates, transaction, LEASE_MILLIS, contents.most());
         return () -> {
             Entry next = entries.next();
-            return next == null ? 0 : Parcel.idOf(next);
+            return next == null ? 0 : SimulatedEntry.idOf(next);
         };
     }
 
-    private @Nullable Entry one(RecordedRequest.Match match, Parcel template) throws Exception {
+    private @Nullable Entry one(RecordedRequest.Match match, SimulatedEntry template) throws Exception {
         if (match.takes()) {
             return match.ifExists()
                     ? space.takeIfExists(template, transaction, match.timeoutMillis())

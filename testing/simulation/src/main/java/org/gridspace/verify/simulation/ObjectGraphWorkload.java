@@ -9,17 +9,17 @@ import org.gridspace.vocabulary.heap.HeapPart;
 
 /**
  * Simulated client activity on the garbage-collected heap: creates objects, links and unlinks them, follows references,
- * hands objects to other holders and drops references.
+ * hands objects to other processes and drops references.
  */
 final class ObjectGraphWorkload {
     private static final int MAX_OWN_OBJECTS = 4;
 
-    private final HeapHolder holder;
+    private final SimulatedReferenceHolder holder;
     private final GcWorkloadState gcState;
     private final SimulationKernel kernel;
     private final List<Long> toDrop = new ArrayList<>();
 
-    ObjectGraphWorkload(HeapHolder holder, SimulationContext context) {
+    ObjectGraphWorkload(SimulatedReferenceHolder holder, SimulationContext context) {
         this.holder = holder;
         gcState = context.gcState();
         kernel = context.kernel();

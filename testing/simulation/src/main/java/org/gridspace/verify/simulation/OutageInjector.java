@@ -7,9 +7,9 @@ import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedRequest;
 
 /**
- * Takes all replicas down for up to {@value #MAX_DOWN_LEASES} session leases. After their restart, no other fault is
- * injected until every surviving client must have reconnected, so the entries that those clients received must stay
- * taken. During the outage, no request may block for much longer than one lease.
+ * Takes all simulated replicas down for up to {@value #MAX_DOWN_LEASES} times the session lease. After their restart,
+ * no other fault is injected until every surviving client has had enough time to reconnect. The entries that those
+ * clients received must therefore stay taken. During the outage, no request may block for much longer than one lease.
  */
 final class OutageInjector {
     private static final int MAX_DOWN_LEASES = 4;

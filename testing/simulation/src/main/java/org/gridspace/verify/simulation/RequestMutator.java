@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class RequestMutator {
     private static final int PREFACE = ClientPreface.BYTES + ClientPreface.SPACE_BYTES;
 
-    private final MutationHooks hooks;
+    private final DefectInjectionHooks hooks;
     private final Set<Long> sent = new HashSet<>();
     private FrameBuffer frames = new FrameBuffer();
     private boolean prefaceSent;
 
-    RequestMutator(MutationHooks hooks) {
+    RequestMutator(DefectInjectionHooks hooks) {
         this.hooks = hooks;
     }
 
@@ -53,7 +53,7 @@ final class RequestMutator {
                 frame = frames.nextFrame(WireLimits.FRAME_BYTES);
             }
         } catch (WireFormatException e) {
-            throw new IllegalStateException("cannot decode a client request", e);
+            throw new IllegalStateException("the simulation cannot decode a client's request", e);
         }
         return out.toByteArray();
     }

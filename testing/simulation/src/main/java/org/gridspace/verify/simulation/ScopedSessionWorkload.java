@@ -19,12 +19,12 @@ import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
 /**
- * Simulates a task that accesses the space through its worker, by sending wire protocol requests in a scoped session.
- * Some requests deliberately use a key outside the scope.
+ * Simulates a task that accesses the space through its worker, by sending wire protocol requests in a session that is
+ * restricted (scoped) to the entries with one key. Some requests deliberately use a key outside the scope.
  */
 final class ScopedSessionWorkload {
     private static final EntryCodec CODEC = new EntryCodec();
-    private static final EntryType TYPE = CODEC.typeOf(Parcel.class);
+    private static final EntryType TYPE = CODEC.typeOf(SimulatedEntry.class);
     private static final int OUT_OF_SCOPE_PERCENT = 10;
 
     private final ClientWorkloadLoop loop;
@@ -71,13 +71,13 @@ final class ScopedSessionWorkload {
     }
 
     private OperationResult write(RecordedEntry item) throws Exception {
-        NewEntry entry = packed(Parcel.of(item));
+        NewEntry entry = packed(SimulatedEntry.of(item));
         return answer(number ->
                 new Request.Write(number, 0, new NewEntry(entry.typeId(), entry.fields(), item.leaseMillis())));
     }
 
     private OperationResult match(RecordedRequest.Match match) throws Exception {
-        NewEntry template = packed(Parcel.with(match.keys().get(0)));
+        NewEntry template = packed(SimulatedEntry.with(match.keys().get(0)));
         return answer(number -> new Request.Match(
                 number,
                 match.takes() ? MatchKind.TAKE : MatchKind.READ,
@@ -98,7 +98,8 @@ final class ScopedSessionWorkload {
         if (reply instanceof Reply.Written) {
             return new OperationResult.Done();
         } else if (reply instanceof Reply.Found found) {
-            return new OperationResult.Found(List.of(Parcel.idOf(CODEC.unpack(new PackedEntry(TYPE, found.fields())))));
+            return new OperationResult.Found(
+                    List.of(SimulatedEntry.idOf(CODEC.unpack(new PackedEntry(TYPE, found.fields())))));
         } else if (reply instanceof Reply.NothingFound) {
             return new OperationResult.Nothing();
         } else if (reply instanceof Reply.Refused refused) {

@@ -15,8 +15,9 @@ import org.gridspace.vocabulary.heap.HeapReference;
 
 /**
  * Defines the objects of the shared test heap. Each object has plain fields, a field that gets a new array on every
- * write, and a field whose primitive array is modified in place. Each step that changes the heap also creates a marker
- * node that is never modified, so the marker's version records the step's change number.
+ * write, and a field whose primitive array is modified in place. Each request that changes the heap also creates a
+ * marker node that is never modified. The marker's version therefore records the number of the change that the request
+ * made.
  */
 final class SharedHeapLayout {
     /** Number of shared objects. They are numbered from 1. */

@@ -75,7 +75,7 @@ final class SimulatedClient {
             machine.thread(new ClientWorkloadLoop(this, context), "lane").start();
         }
         if (isHeapHolder) {
-            machine.thread(new HeapHolderLoop(this, context), "holder").start();
+            machine.thread(new GcWorkloadLoop(this, context), "holder").start();
         }
     }
 

@@ -16,24 +16,24 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedConsensus {
     private final SimulationKernel kernel;
     private final HistoryRecorder recorder;
-    private final MutationHooks hooks;
-    private final List<LogSlot> slots = new ArrayList<>();
+    private final DefectInjectionHooks hooks;
+    private final List<SimulatedLogEntry> slots = new ArrayList<>();
     /** When each slot was committed. */
     private final List<HistoryTime> moments = new ArrayList<>();
 
     /** Digest of the outcome of each slot on the first replica that applied it. */
-    private final Map<LogSlot, String> outcomes = new IdentityHashMap<>();
+    private final Map<SimulatedLogEntry, String> outcomes = new IdentityHashMap<>();
 
     private final List<SimulatedLog> logs = new ArrayList<>();
     private @Nullable SimulatedLog leader;
 
-    SimulatedConsensus(SimulationKernel kernel, HistoryRecorder recorder, MutationHooks hooks) {
+    SimulatedConsensus(SimulationKernel kernel, HistoryRecorder recorder, DefectInjectionHooks hooks) {
         this.kernel = kernel;
         this.recorder = recorder;
         this.hooks = hooks;
     }
 
-    MutationHooks hooks() {
+    DefectInjectionHooks hooks() {
         return hooks;
     }
 
@@ -41,7 +41,7 @@ final class SimulatedConsensus {
         return slots.size();
     }
 
-    LogSlot slot(int index) {
+    SimulatedLogEntry slot(int index) {
         return slots.get(index);
     }
 
@@ -51,9 +51,9 @@ final class SimulatedConsensus {
      * @throws IllegalStateException if the outcomes differ
      */
     Outcome requireSameOutcome(int index, Outcome outcome) {
-        String digest = OutcomeDigest.of(outcome);
+        String digest = OutcomeTextFormatter.of(outcome);
         String first = outcomes.putIfAbsent(slots.get(index), digest);
-        if (first != null && !first.equals(digest) && hooks == MutationHooks.NONE) {
+        if (first != null && !first.equals(digest) && hooks == DefectInjectionHooks.NONE) {
             throw new IllegalStateException("replicas diverged: command " + index + " of the log, "
                     + slots.get(index).command().getClass().getSimpleName() + ", has the outcome " + first
                     + " on one replica and " + digest + " on another");
@@ -86,7 +86,7 @@ final class SimulatedConsensus {
         return logs;
     }
 
-    void commit(LogSlot slot) {
+    void commit(SimulatedLogEntry slot) {
         slots.add(slot);
         moments.add(recorder.now());
         logs.forEach(SimulatedLog::moreCommitted);
@@ -102,10 +102,10 @@ final class SimulatedConsensus {
             return;
         }
         leader = null;
-        List<LogSlot> open = old.takeUncommitted();
+        List<SimulatedLogEntry> open = old.takeUncommitted();
         boolean prefix = kernel.percent(60);
         int kept = kernel.below(open.size() + 1);
-        List<LogSlot> surviving = new ArrayList<>();
+        List<SimulatedLogEntry> surviving = new ArrayList<>();
         for (int i = 0; i < open.size(); i++) {
             if (prefix ? i < kept : kernel.percent(50)) {
                 surviving.add(open.get(i));

@@ -49,7 +49,8 @@ final class SimulatedHost {
 
         SimulatedLog log() {
             if (log == null) {
-                throw new IllegalStateException("the service has not created its log");
+                throw new IllegalStateException(
+                        "the simulated host's space service has not created its command log yet");
             }
             return log;
         }

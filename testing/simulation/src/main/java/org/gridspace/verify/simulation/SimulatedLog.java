@@ -21,9 +21,9 @@ final class SimulatedLog implements CommandLog {
     private final Replica replica;
     private final int number;
     /** Commands that are submitted but not committed, in submission order. */
-    private final Deque<LogSlot> uncommitted = new ArrayDeque<>();
+    private final Deque<SimulatedLogEntry> uncommitted = new ArrayDeque<>();
 
-    private final Map<LogSlot, Receiver> receivers = new IdentityHashMap<>();
+    private final Map<SimulatedLogEntry, Receiver> receivers = new IdentityHashMap<>();
     private final List<PendingConfirmation> confirmations = new ArrayList<>();
     private long nextCommitNanos;
     private int applied;
@@ -52,7 +52,7 @@ final class SimulatedLog implements CommandLog {
         if (closed || !leads) {
             return;
         }
-        var slot = new LogSlot(command, replica.level(), nowMillis);
+        var slot = new SimulatedLogEntry(command, replica.level(), nowMillis);
         receivers.put(slot, receiver);
         uncommitted.add(slot);
         nextCommitNanos = Math.max(nextCommitNanos, kernel.nowNanos() + kernel.around(COMMIT_MICROS) * 1000);
@@ -60,7 +60,7 @@ final class SimulatedLog implements CommandLog {
     }
 
     /** Commits a command, provided that this replica is still the leader. */
-    private void commit(LogSlot slot) {
+    private void commit(SimulatedLogEntry slot) {
         if (closed || !uncommitted.contains(slot)) {
             return;
         }
@@ -144,16 +144,16 @@ final class SimulatedLog implements CommandLog {
 
     private void applyNext() {
         int index = applied++;
-        LogSlot slot = consensus.slot(index);
+        SimulatedLogEntry slot = consensus.slot(index);
         answer(slot, consensus.requireSameOutcome(index, replica.apply(slot.command(), slot.stampMillis())));
     }
 
     /** Applies a command without committing it, which a correct deposed leader never does. */
-    private void applyAlone(LogSlot slot) {
+    private void applyAlone(SimulatedLogEntry slot) {
         answer(slot, replica.apply(slot.command(), slot.stampMillis()));
     }
 
-    private void answer(LogSlot slot, Outcome outcome) {
+    private void answer(SimulatedLogEntry slot, Outcome outcome) {
         Receiver receiver = receivers.remove(slot);
         if (receiver != null) {
             receiver.applied(outcome, slot.stampMillis());
@@ -192,8 +192,8 @@ final class SimulatedLog implements CommandLog {
     }
 
     /** Removes and returns the uncommitted commands. The simulated consensus decides which of them are committed. */
-    List<LogSlot> takeUncommitted() {
-        List<LogSlot> all = List.copyOf(uncommitted);
+    List<SimulatedLogEntry> takeUncommitted() {
+        List<SimulatedLogEntry> all = List.copyOf(uncommitted);
         uncommitted.clear();
         all.forEach(receivers::remove);
         isolated = true; // receives no commits until it learns that it was deposed

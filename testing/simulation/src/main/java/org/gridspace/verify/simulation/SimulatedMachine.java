@@ -37,7 +37,8 @@ final class SimulatedMachine extends ClientEnvironment {
     private boolean dead;
     private boolean sessionClosed;
 
-    SimulatedMachine(SimulationKernel kernel, SimulatedNetwork network, ClientConfig config, MutationHooks hooks) {
+    SimulatedMachine(
+            SimulationKernel kernel, SimulatedNetwork network, ClientConfig config, DefectInjectionHooks hooks) {
         this.mutator = hooks.mutatesRequests() ? new RequestMutator(hooks) : null;
         this.kernel = kernel;
         this.network = network;

@@ -3,8 +3,8 @@ package org.gridspace.verify.simulation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread of a simulated machine. It runs only when the scheduler gives it the turn, and other threads must not block
- * on it outside the simulation.
+ * A thread of a simulated machine. It runs only when the scheduler selects it, and other threads must not block on it
+ * outside the simulation.
  */
 final class SimulatedThread extends Thread {
     private static final int STACK_BYTES = 512 << 10;

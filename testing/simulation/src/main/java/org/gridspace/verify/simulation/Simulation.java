@@ -14,6 +14,7 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.session.ClientConfig;
 import org.gridspace.client.session.SpaceRoutes;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.verify.history.BrokenSession;
 import org.gridspace.verify.history.History;
@@ -78,7 +79,7 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
     private boolean healed;
     private boolean over;
 
-    Simulation(long seed, SimulationSettings settings, MutationHooks hooks) {
+    Simulation(long seed, SimulationSettings settings, DefectInjectionHooks hooks) {
         this.settings = settings;
         kernel = new SimulationKernel(seed);
         recorder = new HistoryRecorder(kernel::nowMillis);
@@ -117,7 +118,7 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
     /**
      * Simulates one seed. If an exception occurs, the outcome contains it together with the history up to that point.
      */
-    public static Outcome run(long seed, SimulationSettings settings, MutationHooks hooks) {
+    public static Outcome run(long seed, SimulationSettings settings, DefectInjectionHooks hooks) {
         var simulation = new Simulation(seed, settings, hooks);
         @Nullable RuntimeException failure = failureOf(simulation::simulate);
         @Nullable RuntimeException atEnd = failureOf(simulation::end);
@@ -265,7 +266,7 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
             });
         } while (result instanceof OperationResult.Found);
         if (!(result instanceof OperationResult.Nothing)) {
-            throw new IllegalStateException("a take failed after all faults had healed: " + result);
+            throw new IllegalStateException("a take failed although all simulated faults had ended: " + result);
         }
     }
 
@@ -309,7 +310,8 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
         List<SpaceAddress.Replica> replicas = new ArrayList<>();
         nodes.forEach(host -> replicas.add(new SpaceAddress.Replica(NETWORK + host.number(), PORT)));
         String first = replicas.get(kernel.below(replicas.size())).host();
-        return new RemoteSpace(new SpaceAddress(first, PORT, identity, "simulated", replicas));
+        return new RemoteSpace(
+                new SpaceAddress(first, PORT, identity, "simulated", replicas), null, Identity.ANONYMOUS);
     }
 
     @Override

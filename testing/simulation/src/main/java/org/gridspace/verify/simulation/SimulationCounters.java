@@ -1,6 +1,6 @@
 package org.gridspace.verify.simulation;
 
-/** The ID counters and the step budget that all clients of a simulation share. */
+/** The ID counters and the count of remaining operations that all clients of a simulation share. */
 final class SimulationCounters {
     private long lastItem;
     private long lastTransaction;

@@ -126,7 +126,8 @@ final class SimulationKernel {
                 next = events.poll();
             }
             if (next == null) {
-                throw new IllegalStateException("the simulation has not finished, but no event is scheduled");
+                throw new IllegalStateException(
+                        "the simulation is stuck: it has not finished, but no event is scheduled");
             }
             nowNanos = next.atNanos;
             next.task.run();

@@ -30,56 +30,57 @@ final class TypedSpaceApi implements SpaceApi {
 
     @Override
     public void write(List<RecordedEntry> items) {
-        List<Parcel> parcels = items.stream().map(Parcel::of).toList();
+        List<SimulatedEntry> entries = items.stream().map(SimulatedEntry::of).toList();
         Duration lease = Duration.ofMillis(items.get(0).leaseMillis());
-        if (asynchronous && parcels.size() == 1) {
-            outcome(space.writeAsync(parcels.get(0), lease));
+        if (asynchronous && entries.size() == 1) {
+            outcome(space.writeAsync(entries.get(0), lease));
         } else if (asynchronous) {
-            outcome(space.writeAllAsync(parcels, lease));
-        } else if (parcels.size() == 1) {
-            space.write(parcels.get(0), lease);
+            outcome(space.writeAllAsync(entries, lease));
+        } else if (entries.size() == 1) {
+            space.write(entries.get(0), lease);
         } else {
-            space.writeAll(parcels, lease);
+            space.writeAll(entries, lease);
         }
     }
 
     @Override
     public List<Long> match(RecordedRequest.Match match) throws InterruptedException {
-        List<Query<Parcel>> queries =
-                match.keys().stream().map(key -> Query.like(Parcel.with(key))).toList();
+        List<Query<SimulatedEntry>> queries = match.keys().stream()
+                .map(key -> Query.like(SimulatedEntry.with(key)))
+                .toList();
         Duration timeout = Duration.ofMillis(match.timeoutMillis());
         if (SpaceApi.isBatch(match)) {
-            List<Parcel> taken = asynchronous
+            List<SimulatedEntry> taken = asynchronous
                     ? outcome(space.takeAllAsync(queries, match.most(), timeout))
                     : space.takeAll(queries, match.most(), timeout);
-            return taken.stream().map(Parcel::idOf).toList();
+            return taken.stream().map(SimulatedEntry::idOf).toList();
         }
-        Optional<Parcel> matchBlocking = asynchronous
+        Optional<SimulatedEntry> matchBlocking = asynchronous
                 ? outcome(matchAsync(match, queries.get(0), timeout))
                 : matchBlocking(match, queries.get(0), timeout);
-        return matchBlocking.stream().map(Parcel::idOf).toList();
+        return matchBlocking.stream().map(SimulatedEntry::idOf).toList();
     }
 
     @Override
     public MatchSetCursor read(RecordedRequest.Contents contents) {
-        Iterator<Parcel> entries = space.contents(contents.keys().stream()
-                        .map(key -> Query.like(Parcel.with(key)))
+        Iterator<SimulatedEntry> entries = space.contents(contents.keys().stream()
+                        .map(key -> Query.like(SimulatedEntry.with(key)))
                         .toList())
                 .limit(contents.most())
                 .iterator();
-        return () -> entries.hasNext() ? Parcel.idOf(entries.next()) : 0;
+        return () -> entries.hasNext() ? SimulatedEntry.idOf(entries.next()) : 0;
     }
 
-    private Optional<Parcel> matchBlocking(RecordedRequest.Match match, Query<Parcel> query, Duration timeout)
-            throws InterruptedException {
+    private Optional<SimulatedEntry> matchBlocking(
+            RecordedRequest.Match match, Query<SimulatedEntry> query, Duration timeout) throws InterruptedException {
         if (match.takes()) {
             return match.ifExists() ? space.takeIfExists(query, timeout) : space.take(query, timeout);
         }
         return match.ifExists() ? space.readIfExists(query, timeout) : space.read(query, timeout);
     }
 
-    private CompletableFuture<Optional<Parcel>> matchAsync(
-            RecordedRequest.Match match, Query<Parcel> query, Duration timeout) {
+    private CompletableFuture<Optional<SimulatedEntry>> matchAsync(
+            RecordedRequest.Match match, Query<SimulatedEntry> query, Duration timeout) {
         if (match.takes()) {
             return match.ifExists() ? space.takeIfExistsAsync(query, timeout) : space.takeAsync(query, timeout);
         }

@@ -10,7 +10,7 @@ import org.gridspace.wire.Request;
 final class ContentsMutants {
     private ContentsMutants() {}
 
-    static void addTo(Map<String, MutationHooks> all) {
+    static void addTo(Map<String, DefectInjectionHooks> all) {
         all.put("a match set leaves out its last entry", Mutants.replica(LeavesOut::new));
         all.put("a match set begins again in the middle", Mutants.replica(BeginsAgain::new));
     }

@@ -14,7 +14,7 @@ import org.gridspace.wire.Request;
 final class EventMutants {
     private EventMutants() {}
 
-    static void addTo(Map<String, MutationHooks> all) {
+    static void addTo(Map<String, DefectInjectionHooks> all) {
         all.put("a registration ends by itself", Mutants.replica(Deaf::new));
         all.put("events are forgotten when their connection breaks", Mutants.replica(ForgetsEvents::new));
         all.put("what comes back counts as written", Mutants.replica(TellsOfReturns::new));

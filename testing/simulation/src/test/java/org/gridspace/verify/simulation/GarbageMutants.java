@@ -26,8 +26,8 @@ final class GarbageMutants {
 
     private GarbageMutants() {}
 
-    static Map<String, MutationHooks> all() {
-        Map<String, MutationHooks> all = new LinkedHashMap<>();
+    static Map<String, DefectInjectionHooks> all() {
+        Map<String, DefectInjectionHooks> all = new LinkedHashMap<>();
         all.put("what a holder says it has is dropped", hears(then -> {
             return then instanceof HeapGcAction.Has has
                     ? new HeapGcAction.Has(has.round(), List.of(), has.isLast())
@@ -60,12 +60,12 @@ final class GarbageMutants {
                 step.holder());
     }
 
-    private static MutationHooks hears(UnaryOperator<HeapStep.Wait> defect) {
+    private static DefectInjectionHooks hears(UnaryOperator<HeapStep.Wait> defect) {
         return does(() -> step -> with(step, step.changes(), defect.apply(step.then())));
     }
 
     /** Returns a mutant in which each replica executes a modified step instead of the requested one. */
-    private static MutationHooks does(Supplier<UnaryOperator<HeapStep>> defects) {
+    private static DefectInjectionHooks does(Supplier<UnaryOperator<HeapStep>> defects) {
         return Mutants.replica(honest -> new Mutants.Honest(honest) {
             private final UnaryOperator<HeapStep> defect = defects.get();
 

@@ -29,8 +29,8 @@ final class HeapMutants {
 
     private HeapMutants() {}
 
-    static Map<String, MutationHooks> all() {
-        Map<String, MutationHooks> all = new LinkedHashMap<>();
+    static Map<String, DefectInjectionHooks> all() {
+        Map<String, DefectInjectionHooks> all = new LinkedHashMap<>();
         all.put("an answer forgets a changed object", Mutants.replica(ForgetsNews::new));
         all.put("an answer has an old field", Mutants.replica(ForgetsParts::new));
         all.put("a monitor is granted while somebody is in it", Mutants.replica(GrantsTwice::new));
@@ -42,7 +42,7 @@ final class HeapMutants {
         all.put("a signal is lost with the session that had it", Mutants.replica(BuriesSignals::new));
         all.put("whoever would wait is refused for a deadlock", Mutants.replica(SeesDeadlocks::new));
         all.put("what belongs to a session stays after its end", asks((step, sometimes) -> unbound(step)));
-        all.put("a client says that it knows more than it does", new MutationHooks() {
+        all.put("a client says that it knows more than it does", new DefectInjectionHooks() {
             @Override
             public boolean mutatesRequests() {
                 return true;
@@ -124,7 +124,7 @@ final class HeapMutants {
     }
 
     /** Returns a mutant that executes a modified step instead of the requested one. */
-    private static MutationHooks asks(BiFunction<HeapStep, Boolean, HeapStep> defect) {
+    private static DefectInjectionHooks asks(BiFunction<HeapStep, Boolean, HeapStep> defect) {
         return Mutants.replica(honest -> new Mutants.Honest(honest) {
             @Override
             public Outcome apply(Command command, long nowMillis) {

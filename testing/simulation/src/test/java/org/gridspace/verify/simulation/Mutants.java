@@ -26,21 +26,21 @@ final class Mutants {
     private Mutants() {}
 
     /** Returns all mutants by name. */
-    static Map<String, MutationHooks> all() {
-        Map<String, MutationHooks> all = new LinkedHashMap<>();
-        all.put("a new leader begins without the last commands that were agreed on", new MutationHooks() {
+    static Map<String, DefectInjectionHooks> all() {
+        Map<String, DefectInjectionHooks> all = new LinkedHashMap<>();
+        all.put("a new leader begins without the last commands that were agreed on", new DefectInjectionHooks() {
             @Override
             public boolean forgetsCommitted() {
                 return true;
             }
         });
-        all.put("a deposed leader goes on by itself", new MutationHooks() {
+        all.put("a deposed leader goes on by itself", new DefectInjectionHooks() {
             @Override
             public boolean letsDeposedApply() {
                 return true;
             }
         });
-        all.put("a command is skipped after a snapshot", new MutationHooks() {
+        all.put("a command is skipped after a snapshot", new DefectInjectionHooks() {
             @Override
             public boolean skipsAfterSnapshot() {
                 return true;
@@ -84,8 +84,8 @@ final class Mutants {
         return all;
     }
 
-    private static MutationHooks client(BiFunction<Request, Boolean, List<Request>> defect) {
-        return new MutationHooks() {
+    private static DefectInjectionHooks client(BiFunction<Request, Boolean, List<Request>> defect) {
+        return new DefectInjectionHooks() {
             @Override
             public boolean mutatesRequests() {
                 return true;
@@ -98,8 +98,8 @@ final class Mutants {
         };
     }
 
-    static MutationHooks replica(Function<CommandLog.Replica, CommandLog.Replica> defect) {
-        return new MutationHooks() {
+    static DefectInjectionHooks replica(Function<CommandLog.Replica, CommandLog.Replica> defect) {
+        return new DefectInjectionHooks() {
             @Override
             public CommandLog.Replica replica(CommandLog.Replica honest) {
                 return defect.apply(honest);

@@ -49,7 +49,7 @@ class MutantsTest {
     @ParameterizedTest
     @MethodSource("mutants")
     void mutant_isFoundWithinAFewSeeds(String mutant, TestReporter reporter) {
-        MutationHooks hooks = Mutants.all().get(mutant);
+        DefectInjectionHooks hooks = Mutants.all().get(mutant);
         boolean isOfHeaps = HeapMutants.all().containsKey(mutant);
         requireFound(
                 mutant,
@@ -59,7 +59,7 @@ class MutantsTest {
                         : violation(seed, hooks));
     }
 
-    private static Optional<String> violation(long seed, MutationHooks hooks) {
+    private static Optional<String> violation(long seed, DefectInjectionHooks hooks) {
         Simulation.Outcome outcome = Simulation.run(seed, SimulationSettings.DEFAULT, hooks);
         return outcome.failure() != null
                 ? Optional.of(outcome.failure().toString())
@@ -95,14 +95,14 @@ class MutantsTest {
     @ParameterizedTest
     @MethodSource("garbageMutants")
     void garbageMutant_isFoundByTheRulesOfGarbage(String mutant, TestReporter reporter) {
-        MutationHooks hooks = GarbageMutants.all().get(mutant);
+        DefectInjectionHooks hooks = GarbageMutants.all().get(mutant);
         requireFound(
                 mutant,
                 reporter,
                 seed -> Simulation.usesGcHeap(seed) ? garbage(seed, hooks).findFirst() : Optional.empty());
     }
 
-    private static Stream<String> garbage(long seed, MutationHooks hooks) {
+    private static Stream<String> garbage(long seed, DefectInjectionHooks hooks) {
         Simulation.Outcome outcome = Simulation.run(seed, SimulationSettings.DEFAULT, hooks);
         return new HistoryChecker(50_000)
                 .check(outcome.history()).violations().stream()

@@ -14,9 +14,9 @@ class OutageInjectorTest {
     /** Otherwise a client would count as having reached the space although it had no time to do so. */
     @Test
     void outagesDueAtOnce_onlyOneBegins() {
-        var simulation = new Simulation(1, SimulationSettings.DEFAULT, MutationHooks.NONE);
+        var simulation = new Simulation(1, SimulationSettings.DEFAULT, DefectInjectionHooks.NONE);
         SimulationKernel kernel = simulation.kernel();
-        var consensus = new SimulatedConsensus(kernel, simulation.recorder(), MutationHooks.NONE);
+        var consensus = new SimulatedConsensus(kernel, simulation.recorder(), DefectInjectionHooks.NONE);
         OutageInjector outage = new FaultInjector(simulation, consensus, List.of(), false, LEASE_MILLIS).outage();
         var client = new SimulatedClient(simulation, 1, 1);
         for (long item = 1; item <= 2; item++) {

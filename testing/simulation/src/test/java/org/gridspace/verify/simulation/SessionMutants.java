@@ -16,7 +16,7 @@ import org.gridspace.wire.Request;
 final class SessionMutants {
     private SessionMutants() {}
 
-    static void addTo(Map<String, MutationHooks> all) {
+    static void addTo(Map<String, DefectInjectionHooks> all) {
         all.put("sessions end while the space is away", Mutants.replica(CountsAbsence::new));
         all.put(
                 "a task may write whatever it likes",

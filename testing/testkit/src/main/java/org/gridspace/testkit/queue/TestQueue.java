@@ -11,8 +11,8 @@ import org.gridspace.testkit.queue.TestClass.ConcurrencyRule;
 
 /**
  * Decides which test class a forked JVM runs next. Long-running classes come first, so that none of them delays the end
- * of the run. For short classes, a fork stays within its module, because switching modules requires a new JVM.
- * Thread-safe.
+ * of the run. For short classes, a forked JVM keeps running classes of the same module, because switching modules
+ * requires a new JVM. Thread-safe.
  */
 public final class TestQueue {
     private static final double LONG_SECONDS = 45;

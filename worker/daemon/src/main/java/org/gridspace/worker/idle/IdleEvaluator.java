@@ -8,6 +8,8 @@ import java.util.Optional;
  * immediately, but as free again only after a delay. Confined to one thread.
  */
 final class IdleEvaluator {
+    static final String IN_USE = "somebody is using the machine";
+
     /** The time for which the load is observed before the machine can first count as free. */
     private static final long MIN_OBSERVATION_MILLIS = 1_500;
 
@@ -54,7 +56,7 @@ final class IdleEvaluator {
                         < Math.max(
                                 UserActivityProbe.MIN_IDLE_MILLIS,
                                 conditions.after().toMillis())) {
-            return Optional.of("somebody is using the machine");
+            return Optional.of(IN_USE);
         }
         return conditions.isIdleOnly() && isLoaded
                 ? Optional.of("other programs are using the CPU or did so recently")

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.gridspace.common.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,11 @@ public final class IdleMonitor implements AutoCloseable {
      * @throws IOException if the CPU load is needed but cannot be read
      */
     public IdleMonitor(RunConditions conditions, Path root) throws IOException {
+        this(conditions, root, IdleMonitor::run);
+    }
+
+    /** @param tools runs a command and returns its output, or an empty string if it fails */
+    IdleMonitor(RunConditions conditions, Path root, Function<List<String>, String> tools) throws IOException {
         this.conditions = conditions;
         this.load = new CpuLoadSampler(
                 root,
@@ -50,7 +56,7 @@ public final class IdleMonitor implements AutoCloseable {
                         .orElse(0L));
         // Under Wayland, X sees only the input to its own windows.
         this.inputs = new UserActivityProbe(
-                root, IdleMonitor::run, System.getenv("DISPLAY") != null && System.getenv("WAYLAND_DISPLAY") == null);
+                root, tools, System.getenv("DISPLAY") != null && System.getenv("WAYLAND_DISPLAY") == null);
 
         if (conditions.isIdleOnly()) {
             load.sample(steadyMillis());
@@ -90,7 +96,11 @@ public final class IdleMonitor implements AutoCloseable {
                     conditions.isIdleOnly() ? now - inputs.lastMillis(now) : Long.MAX_VALUE,
                     !conditions.onBattery() && inputs.isOnBattery(),
                     LocalTime.now(ZoneId.systemDefault()));
-            return evaluator.of(observation, steadyMillis()).orElse("");
+            String why = evaluator.of(observation, steadyMillis()).orElse("");
+            return why.equals(IdleEvaluator.IN_USE) && inputs.isBlockedBySilentDesktop()
+                    ? why + ", or seems to: a desktop session has never reported that it is idle, so it counts as"
+                            + " in use until its screen is locked"
+                    : why;
         } catch (IOException e) {
             return "the machine's load cannot be read: " + e.getMessage();
         }

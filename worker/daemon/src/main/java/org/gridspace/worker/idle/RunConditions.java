@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param isIdleOnly whether tasks run only while the machine is otherwise unused
  * @param after how long the machine must have been unused
- * @param load the number of cores kept busy by other programs above which the machine counts as in use
+ * @param load the machine counts as in use if other programs keep more than this number of cores busy
  * @param onBattery whether tasks also run while the machine is on battery
  * @param hours the time of day during which tasks run
  */
@@ -18,7 +18,9 @@ public record RunConditions(boolean isIdleOnly, Duration after, double load, boo
     /** Validates the load. */
     public RunConditions {
         if (!(load > 0)) {
-            throw new IllegalArgumentException("the load must be more than 0 cores, not " + load);
+            throw new IllegalArgumentException(
+                    "the CPU load at which the machine counts as in use (--idle-load) must be more than 0 cores, not "
+                            + load);
         }
     }
 

@@ -28,6 +28,7 @@ final class UserActivityProbe {
     private final boolean hasDisplay;
     private long askedAtMillis;
     private long desktopAtMillis;
+    private boolean isBlockedBySilentDesktop;
 
     /**
      * Creates a probe for the machine whose system files are under {@code root}.
@@ -71,9 +72,10 @@ final class UserActivityProbe {
 
     /**
      * Returns the time of the last desktop input. X reports it exactly. Otherwise logind is queried, which desktops
-     * (including Wayland) notify when they become idle.
+     * (including Wayland) notify when they become idle or lock the screen. A session in the background gets no input.
      */
     private long desktop(long nowMillis) {
+        isBlockedBySilentDesktop = false;
         String idle = hasDisplay ? tools.apply(List.of("xprintidle")).strip() : "";
         if (idle.matches("\\d{1,15}")) {
             return nowMillis - Long.parseLong(idle);
@@ -81,19 +83,33 @@ final class UserActivityProbe {
         for (Path session : list(root, "run/systemd/sessions", "*")) {
             List<String> facts = lines(session);
             boolean isDesktop = facts.contains("TYPE=x11") || facts.contains("TYPE=wayland");
-            List<String> ask = List.of(
-                    "loginctl",
-                    "show-session",
-                    "--property=IdleHint",
-                    "--value",
-                    String.valueOf(session.getFileName()));
-            if (isDesktop
-                    && facts.contains("CLASS=user")
-                    && tools.apply(ask).strip().equals("no")) {
+            if (!isDesktop || !facts.contains("CLASS=user")) {
+                continue;
+            }
+            List<String> state = tools.apply(List.of(
+                            "loginctl",
+                            "show-session",
+                            "--property=IdleHint",
+                            "--property=IdleSinceHint",
+                            "--property=LockedHint",
+                            "--property=Active",
+                            String.valueOf(session.getFileName())))
+                    .lines()
+                    .toList();
+            if (state.contains("IdleHint=no") && !state.contains("LockedHint=yes") && !state.contains("Active=no")) {
+                isBlockedBySilentDesktop = state.contains("IdleSinceHint=0"); // the time of the hint's last change
                 return nowMillis;
             }
         }
         return 0;
+    }
+
+    /**
+     * Returns whether the last call of {@link #lastMillis} assumed input because of a desktop session that has never
+     * reported idleness. Some desktops never do.
+     */
+    boolean isBlockedBySilentDesktop() {
+        return isBlockedBySilentDesktop;
     }
 
     /** Returns whether a system battery is discharging. Batteries of peripherals such as mice are ignored. */

@@ -4,12 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.child.image.SandboxImage;
-import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.PolicyFile;
+import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
 
@@ -58,7 +57,7 @@ final class BubblewrapArgs {
     /** The temporary directory that some older programs use. */
     private static final String ALSO_TEMPORARY = "/var/tmp";
 
-    private static final List<String> DEVICES = List.of("/dev/null", "/dev/zero", "/dev/urandom", "/dev/random");
+    private static final List<String> DEVICES = List.of("/dev/null", "/dev/urandom", "/dev/random");
 
     private BubblewrapArgs() {}
 
@@ -69,7 +68,7 @@ final class BubblewrapArgs {
      */
     static List<String> build(
             SandboxProfile profile, TaskNetwork network, SandboxImage image, Path bwrap, Path prlimit, Path inputs)
-            throws IOException {
+            throws IOException, PolicyProblem {
         List<String> command = new ArrayList<>(List.of(bwrap.toString()));
         command.addAll(List.of("--unshare-user", "--unshare-all", "--disable-userns", "--die-with-parent"));
         command.addAll(List.of("--new-session", "--clearenv", "--cap-drop", "ALL"));
@@ -81,9 +80,11 @@ final class BubblewrapArgs {
         for (String device : DEVICES) {
             command.addAll(List.of("--dev-bind", device, device));
         }
+        // Reading /dev/full also yields zeros, but it cannot be mapped to get shared memory that no limit counts.
+        command.addAll(List.of("--dev-bind", "/dev/full", "/dev/zero"));
         command.addAll(List.of("--ro-bind", inputs.toString(), INPUTS));
         command.addAll(scratchSpace(profile));
-        command.addAll(granted(profile));
+        command.addAll(GrantedMounts.of(profile));
         command.addAll(network.namespaceOptions());
         Path lib = jdkPathInSandbox(image.jdk()).resolve("lib");
         variable(command, "LD_LIBRARY_PATH", lib + ":" + lib.resolve("server")); // the launcher needs it without /proc
@@ -176,22 +177,5 @@ final class BubblewrapArgs {
             }
         }
         return mounts;
-    }
-
-    /**
-     * Returns the mounts for the paths that the policy grants. Outer directories come first, so that inner ones are
-     * mounted on top of them.
-     */
-    private static List<String> granted(SandboxProfile profile) throws IOException {
-        List<String> binds = new ArrayList<>();
-        List<GrantedPath> paths = profile.paths().stream()
-                .sorted(Comparator.comparing(GrantedPath::path).thenComparing(GrantedPath::writable))
-                .toList();
-        for (GrantedPath granted : paths) {
-            binds.add(granted.writable() ? "--bind" : "--ro-bind");
-            binds.add(granted.path().toRealPath().toString());
-            binds.add(granted.path().toString());
-        }
-        return binds;
     }
 }

@@ -29,7 +29,8 @@ final class BubblewrapDiagnostics {
         }
         if (output.contains("Can't find source path")) {
             return "the runtime image or a path that the policy grants is not"
-                    + " accessible to the user that sandbox processes run as: " + output;
+                    + " accessible to the user that sandbox processes run as (make it readable by all users, or do not run the worker as root): "
+                    + output;
         }
         if (output.contains("Unknown option")) {
             return "bubblewrap is older than 0.8.0: " + output;

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * reach it. Thread-safe.
  *
  * <p>The operating system alone is not enough: bubblewrap requests the parent-death signal only after creating its
- * inner process, and if bubblewrap is killed before it lets that process continue, the inner process waits forever.
- * Other systems than Linux have no helper: there, sandbox processes exit when their pipe closes, and the next sandbox
- * deletes the directory.
+ * inner process, and if bubblewrap is killed before it lets the inner process continue, the inner process waits
+ * forever. Systems other than Linux have no helper: there, sandbox processes exit when their pipe closes, and the next
+ * sandbox deletes the directory.
  */
 final class CleanupProcess implements AutoCloseable {
     /** A process belongs to a sandbox if its command line contains this option followed by the sandbox's name. */

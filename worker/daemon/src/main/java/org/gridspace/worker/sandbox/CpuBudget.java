@@ -2,11 +2,11 @@ package org.gridspace.worker.sandbox;
 
 /**
  * Tracks whether a sandbox process has used so much CPU time that it should get no further task. The kernel's CPU limit
- * covers the whole lifetime of a process, and a task must not be penalized for its predecessors. CPU time that leftover
- * threads use between tasks also counts.
+ * covers the whole lifetime of a process, and a task must not be killed because of the CPU time that earlier tasks have
+ * used. CPU time that leftover threads use between tasks also counts.
  *
- * <p>A measurement costs about 100 µs, so it is deferred until all cores together could have used up the remaining
- * budget. Confined to the watchdog thread, except for {@link #isExhausted}.
+ * <p>A measurement costs about 100 µs, so it is made only when the process could have used up the remaining budget by
+ * running on all cores. Confined to the watchdog thread, except for {@link #isExhausted}.
  */
 final class CpuBudget {
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.gridspace.child.ChildMain;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.DeathCertificate;
@@ -31,6 +32,7 @@ final class ExitState {
     private final AtomicReference<@Nullable ExitReason> verdict = new AtomicReference<>();
     private volatile long beganNanos = System.nanoTime();
     private volatile boolean killed;
+    private volatile BooleanSupplier wasKilledByCgroup = () -> false;
 
     /**
      * Starts tracking a newly started process and draining its standard error.
@@ -47,6 +49,11 @@ final class ExitState {
                 "its task printed more than " + most + " bytes, and the process did not drop the excess");
         this.tail = new OutputTail(process.getErrorStream(), most, OUTPUT_SLACK, () -> kill(tooMuch));
         this.tailThread = DaemonThreads.start("gridspace-child-output-" + process.pid(), tail);
+    }
+
+    /** Sets the check whether the kernel has killed the process at the memory limit of its control group. */
+    void explainKillsBy(BooleanSupplier check) {
+        wasKilledByCgroup = check;
     }
 
     /** Records the start of a request. {@code sinceNanos} is a {@link System#nanoTime} value. */
@@ -124,6 +131,12 @@ final class ExitState {
     }
 
     private ExitReason reasonFromExitCode(int code) {
+        if (wasKilledByCgroup.getAsBoolean()) {
+            return ExitReason.measured(
+                    Resource.NATIVE_MEMORY,
+                    "the kernel killed it; the policy allows " + (new KernelLimits(profile).memoryWithScratch() >> 20)
+                            + " MiB in total");
+        }
         int signal = ExitSignalDecoder.of(code).orElse(0);
         if (signal == ExitSignalDecoder.XCPU) {
             return ExitReason.measured(Resource.CPU_TIME, "the kernel sent " + ExitSignalDecoder.displayName(signal));

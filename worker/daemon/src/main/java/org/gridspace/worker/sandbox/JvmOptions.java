@@ -36,6 +36,13 @@ final class JvmOptions {
                 "-XX:CompressedClassSpaceSize=" + Math.min(metaspace / 3 * 2, 3L << 30),
                 "-XX:ReservedCodeCacheSize=128m",
                 "-XX:+UseSerialGC",
+                // Inlining the runtime's path around a task costs the compiler seconds, and saves a task almost
+                // nothing.
+                "-XX:CompileCommand=quiet",
+                "-XX:CompileCommand=dontinline,org.gridspace.child.Job*::*",
+                "-XX:CompileCommand=dontinline,org.gridspace.child.Task*::*",
+                "-XX:CompileCommand=dontinline,org.gridspace.child.Program*::*",
+                "-XX:CompileCommand=dontinline,org.gridspace.child.protocol.*::*",
                 "-XX:-UsePerfData",
                 "-XX:+DisableAttachMechanism",
                 "-XX:+ExitOnOutOfMemoryError",

@@ -54,6 +54,11 @@ final class KernelLimits {
                 + profile.limit(Resource.THREADS) * (profile.everythingInside() ? USED_STACK : MEBI);
     }
 
+    /** Returns the maximum memory including scratch space, which only {@code everythingInside} counts as part of it. */
+    long memoryWithScratch() {
+        return memory() + (profile.scratch() && !profile.everythingInside() ? profile.limit(Resource.SCRATCH) : 0);
+    }
+
     /**
      * Returns the kernel's data limit. The kernel counts whole stacks, whether used or not. If a policy allows many
      * threads, this limit is far above the real usage, so the worker also monitors the usage ({@link ResourceUsageMonitor}).

@@ -11,6 +11,7 @@ import org.gridspace.child.ChildMain;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.disk.Os;
+import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * so that it counts only the sandbox's processes; and the JVM.
  *
  * <p>At the levels without bubblewrap there is no shell either, and {@code setpriv} makes the process die with its
- * parent. With bubblewrap, {@code setpriv} must not do that: if bubblewrap were killed before it lets its inner process
- * continue, that process would wait forever. Bubblewrap requests the parent-death signal itself at the right time.
+ * parent. With bubblewrap, {@code setpriv} must not request the parent-death signal: if bubblewrap were killed before
+ * it lets its inner process continue, that process would wait forever. Bubblewrap requests the parent-death signal
+ * itself at the right time.
  */
 final class LaunchPlan {
     private static final int FIRST_USER = 2_000_000_000;
@@ -91,7 +93,7 @@ final class LaunchPlan {
             SandboxImage image,
             @Nullable Path filter,
             Path inputs)
-            throws IOException {
+            throws IOException, PolicyProblem {
         requireTools(profile.scratch() && level.guard(profile) != SecurityMode.ALL);
         Path bwrap = SystemTools.bubblewrap().orElseThrow();
         Path prlimit = SystemTools.find("prlimit").orElseThrow();

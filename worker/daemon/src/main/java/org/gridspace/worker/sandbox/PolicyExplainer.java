@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
+import org.gridspace.disk.Os;
 import org.gridspace.policy.GrantedHost;
 import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.JobPermission;
@@ -229,7 +230,7 @@ final class PolicyExplainer {
             case FILES ->
                 enforcers(
                         manager(),
-                        guard == SecurityMode.NONE && isolated && profile.scratch()
+                        guard != SecurityMode.ALL && Os.isLinux() && profile.scratch()
                                 ? worker("counts and kills")
                                 : null);
             case OUTPUT -> enforcers(runtime("drops the excess"), worker("counts and kills"));

@@ -43,7 +43,7 @@ final class ProcessLivenessTracker {
         long number = frame.longNumber();
         frame.end();
         if (!outstanding || number != pingedNanos) {
-            throw new BadFrameException("ping reply without a matching ping");
+            throw new BadFrameException("the sandbox process sent a ping reply without a matching ping");
         }
         outstanding = false;
     }
@@ -52,9 +52,12 @@ final class ProcessLivenessTracker {
      * Returns whether a ping is due. Called by the watchdog, which must never block, so another thread sends the ping.
      */
     boolean isDue(long nowNanos) {
-        return !outstanding
-                && nowNanos - pingedNanos >= PING_INTERVAL_NANOS
-                && nowNanos - aliveNanos >= PING_INTERVAL_NANOS;
+        return isDue(nowNanos, PING_INTERVAL_NANOS);
+    }
+
+    /** Like {@link #isDue(long)}, with another interval. */
+    boolean isDue(long nowNanos, long intervalNanos) {
+        return !outstanding && nowNanos - pingedNanos >= intervalNanos && nowNanos - aliveNanos >= intervalNanos;
     }
 
     /** Records that {@link #ping} is about to be called on another thread. Called by the watchdog. */

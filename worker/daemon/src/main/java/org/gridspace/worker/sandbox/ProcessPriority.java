@@ -62,7 +62,10 @@ public enum ProcessPriority {
             }
             return true;
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "Cannot lower the autogroup priority of a sandbox process", e);
+            LOG.log(
+                    Level.DEBUG,
+                    "Cannot lower the CPU priority of a sandbox process's scheduling group (Linux autogroup)",
+                    e);
             return e instanceof FileSystemException;
         }
     }

@@ -5,7 +5,10 @@ import java.io.OutputStream;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
 
-/** Writes replies to a sandbox process's input pipe, which other writers also use. Thread-safe. */
+/**
+ * Writes the replies to a task's requests to the input pipe of the task's sandbox process. Other classes also write to
+ * that pipe. Thread-safe.
+ */
 final class ReplyPipe implements TaskRequestHandler.ReplyChannel {
     private final FrameOutput out;
     private final ExitState exitState;

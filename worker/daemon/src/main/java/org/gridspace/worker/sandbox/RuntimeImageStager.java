@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.gridspace.child.image.SandboxImage;
 
 /**
- * Copies the runtime image and the JDK to a world-readable location if sandbox processes run as a different user than
- * the worker. Sandbox processes of a root worker drop root privileges and could not read a JDK in {@code /root}, for
- * example. Stateless.
+ * Copies the runtime image (the classes that a sandbox process starts from) and the JDK to a world-readable location if
+ * sandbox processes run as a different user than the worker. Sandbox processes of a root worker drop root privileges
+ * and could not read a JDK in {@code /root}, for example. Stateless.
  */
 final class RuntimeImageStager {
     /** Large parts of a JDK that are not needed at run time. */
@@ -24,6 +24,7 @@ final class RuntimeImageStager {
 
     /**
      * Returns the image itself if it is world-readable or does not need to be, otherwise a copy in the given directory.
+     * Completes a copy that lacks files.
      */
     static SandboxImage readable(SandboxImage image, Path folder) throws IOException {
         if (!SystemTools.isRoot()) {
@@ -58,7 +59,7 @@ final class RuntimeImageStager {
             Path copy = to.resolve(from.relativize(file).toString());
             if (Files.isDirectory(file)) {
                 Files.createDirectories(copy);
-            } else {
+            } else if (!Files.exists(copy)) {
                 Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES); // the class archive checks timestamps
             }
             open(copy, Files.isDirectory(file) || Files.isExecutable(file));

@@ -1,8 +1,11 @@
 package org.gridspace.worker.sandbox;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import org.gridspace.child.image.Jdk;
@@ -27,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * Provides sandbox processes for tasks, at the strongest sandbox level that this machine supports. Thread-safe.
  *
  * <p>A pool keeps one spare process ready: it is started, restricted and warmed up, but has not loaded any job. A
- * borrowed process serves one job and is then killed. Its replacement is started in the background as soon as it is
- * borrowed.
+ * borrowed process serves one job and is then killed. Its replacement is started in the background as soon as the
+ * process is borrowed.
  */
 public final class Sandbox implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Sandbox.class.getName());
@@ -43,6 +47,7 @@ public final class Sandbox implements AutoCloseable {
     private final SandboxProcessFactory factory;
     private final GenericObjectPool<SandboxProcess> pool;
     private final Semaphore borrowers;
+    private volatile Runnable onMissingFile = () -> {};
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ScheduledExecutorService refill =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("gridspace-sandbox-refill"));
@@ -72,13 +77,19 @@ public final class Sandbox implements AutoCloseable {
         config.setNumTestsPerEvictionRun(-1);
         config.setJmxEnabled(false);
         this.factory = resources.factory(found.plan(), context, resources.priority());
+        SandboxProcess probed = found.probed();
+        if (probed != null && capacity.spares() > 0) {
+            factory.adopt(probed);
+        } else if (probed != null) {
+            probed.close();
+        }
         this.pool = new GenericObjectPool<>(factory, config);
         long pause = times.check().toMillis();
         refill.scheduleWithFixedDelay(this::evictSpares, pause, pause, TimeUnit.MILLISECONDS);
     }
 
     /**
-     * Reads the policy, probes which sandbox level this machine supports, and starts the first spare process.
+     * Reads the policy, probes which sandbox level this machine supports, and provides the first spare process.
      *
      * @throws PolicyProblem if the policy file is invalid or cannot be enforced at that level
      * @throws SandboxUnavailableException if the required level is not available, or the memory limit is too small for one
@@ -109,12 +120,23 @@ public final class Sandbox implements AutoCloseable {
     static Sandbox open(
             SandboxProfile profile, SandboxConfig config, SpareProcessTimeouts times, @Nullable SandboxImage image)
             throws PolicyProblem, IOException {
+        return open(profile, config, times, image, DelegatedCgroup.claim().orElse(null));
+    }
+
+    /** Opens a sandbox whose processes get control groups below the given one, if there is one. */
+    static Sandbox open(
+            SandboxProfile profile,
+            SandboxConfig config,
+            SpareProcessTimeouts times,
+            @Nullable SandboxImage image,
+            @Nullable DelegatedCgroup cgroup)
+            throws PolicyProblem, IOException {
         return open(
                 profile,
                 config.demanded(),
                 times,
                 image,
-                SandboxResources.open(null, config.priority()),
+                SandboxResources.open(null, config.priority(), cgroup),
                 processBytes ->
                         SandboxCapacity.of(config.slots(), config.maxChildren(), processBytes, config.memory()));
     }
@@ -135,7 +157,7 @@ public final class Sandbox implements AutoCloseable {
                 level,
                 SpareProcessTimeouts.STANDARD,
                 image,
-                SandboxResources.open(inputs(), resources.priority()),
+                SandboxResources.open(resources.inputsOwner(), resources.priority(), resources.cgroup()),
                 processBytes -> new SandboxCapacity(capacity.children(), 0, processBytes));
     }
 
@@ -186,6 +208,12 @@ public final class Sandbox implements AutoCloseable {
         SandboxProcessContext context = SandboxProcessContext.of(profile, network, resources.watchdog());
         SandboxLevelDetector.DetectedLevel level =
                 new SandboxLevelDetector(profile, network, image, context, resources).find(demanded);
+        resources.folder().rememberFiles(image.childJar(), () -> {
+            if (given == null && !Files.exists(found.childJar())) {
+                SandboxImage.find(folder, SystemTools.isRoot()); // builds it again in the same place
+            }
+            RuntimeImageStager.readable(found, folder);
+        });
         SandboxCapacity capacity = sizing.of(level.plan().memory());
         return new Sandbox(level, context, resources, capacity, times);
     }
@@ -206,13 +234,13 @@ public final class Sandbox implements AutoCloseable {
     /**
      * Returns whether the whole policy is enforced against a hostile task, within the limits of the sandbox level. It
      * is not enforced in three cases: the policy has rules, such as granted hosts, that need a security manager and
-     * there is none; the security manager is the only layer and the policy allows everything inside, so a task can
-     * bypass it; or the system is not Linux, so nothing limits resource usage.
+     * there is none; the policy allows everything inside and there is no OS isolation to confine that;
+     * or the system is not Linux, so nothing limits resource usage.
      */
     public boolean containsUntrusted() {
         return Os.isLinux()
                 && (!profile.everythingInside()
-                        || profile.restrictionsNeedingSecurityManager().isEmpty() && level != SandboxLevel.JVM);
+                        || profile.restrictionsNeedingSecurityManager().isEmpty() && level.isolated());
     }
 
     /** Returns the feature version of the Java on which the processes run. */
@@ -231,6 +259,11 @@ public final class Sandbox implements AutoCloseable {
     /** Returns the directory for job inputs. Any sandbox process can read a file in it if it knows the file's name. */
     public Path inputs() {
         return resources.inputs();
+    }
+
+    /** Creates the sandbox's directory and its files again if another program has deleted them. Inputs are not restored. */
+    public void restoreFiles() throws IOException {
+        resources.restoreFiles();
     }
 
     /** Returns the path at which sandbox processes see a file in the input directory. */
@@ -257,6 +290,18 @@ public final class Sandbox implements AutoCloseable {
     /** Returns the maximum memory of one process in bytes: heap, direct memory, stacks and JVM overhead. */
     public long processBytes() {
         return capacity.childBytes();
+    }
+
+    /** Sets an action that runs whenever a task fails because it cannot find a file. */
+    public void onMissingFile(Runnable action) {
+        onMissingFile = action;
+    }
+
+    private void noteException(TaskReply.Threw threw) {
+        if (Stream.of(FileNotFoundException.class, NoSuchFileException.class)
+                .anyMatch(type -> threw.stackTrace().contains(type.getName()))) {
+            onMissingFile.run();
+        }
     }
 
     /** Sets whether spare processes are kept ready. If not, the existing spares are stopped. */
@@ -296,6 +341,7 @@ public final class Sandbox implements AutoCloseable {
         try {
             SandboxProcess sandboxProcess = pool.borrowObject();
             sandboxProcess.whenClosed(() -> giveBack(sandboxProcess));
+            sandboxProcess.onException(this::noteException);
             borrowed = true;
             inBackground(this::fill);
             return sandboxProcess;
@@ -354,7 +400,7 @@ public final class Sandbox implements AutoCloseable {
         try {
             refill.execute(work);
         } catch (RejectedExecutionException e) {
-            LOG.log(Level.TRACE, "Pool maintenance skipped: the sandbox is closed");
+            LOG.log(Level.TRACE, "Not checking the spare sandbox processes, because the sandbox is closed");
         }
     }
 

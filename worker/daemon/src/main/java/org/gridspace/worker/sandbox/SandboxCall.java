@@ -3,31 +3,37 @@ package org.gridspace.worker.sandbox;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
 
 /**
- * A request to a sandbox process that is in progress and whose time limits the watchdog enforces. Created by the thread
- * that waits for the reply. Fields that are not final, volatile or atomic are confined to the watchdog thread.
+ * An unanswered request to a sandbox process. The {@link Watchdog} enforces the request's time limits. Created by the
+ * thread that waits for the reply. Fields that are not final, volatile or atomic are confined to the watchdog thread.
  */
 final class SandboxCall {
-    private static final long CPU_CHECK_NANOS = 50_000_000;
+    /** The watchdog's ticks extend this interval to at most 50 ms. */
+    private static final long CPU_CHECK_NANOS = 30_000_000;
+
+    private static final long FIRST_BATCH_CPU_CHECK_NANOS = 200_000_000;
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
     private final Thread caller = Thread.currentThread();
     private final long startNanos;
-    private final long deadlineNanos;
-    private final ExitReason timeoutReason;
+    private final long longestNanos;
+    private final Supplier<ExitReason> timeoutReason;
     private final boolean task;
     private final AtomicBoolean over = new AtomicBoolean();
+    private volatile long deadlineNanos;
     private volatile boolean sent;
     private long cpuNanosAtStart = -1;
     private long nextCpuCheckNanos;
 
-    private SandboxCall(Duration before, Duration longest, ExitReason timeoutReason, boolean task) {
+    private SandboxCall(Duration before, Duration longest, Supplier<ExitReason> timeoutReason, boolean task) {
         this.startNanos = System.nanoTime() - before.toNanos();
         this.nextCpuCheckNanos = startNanos + CPU_CHECK_NANOS;
-        this.deadlineNanos = startNanos + longest.toNanos();
+        this.longestNanos = longest.toNanos();
+        this.deadlineNanos = startNanos + longestNanos;
         this.timeoutReason = timeoutReason;
         this.task = task;
     }
@@ -40,7 +46,7 @@ final class SandboxCall {
      */
     static SandboxCall request(Duration longest, String otherwise) {
         var timeoutReason = new ExitReason(otherwise + " within " + longest.toSeconds() + " s");
-        return new SandboxCall(Duration.ZERO, longest, timeoutReason, false);
+        return new SandboxCall(Duration.ZERO, longest, () -> timeoutReason, false);
     }
 
     /**
@@ -49,9 +55,29 @@ final class SandboxCall {
      * @param before the part of the task's wall time that has already elapsed
      */
     static SandboxCall task(SandboxProfile profile, Duration before) {
-        long wall = profile.limit(Resource.WALL_TIME);
-        String reason = "its task took longer than " + Resource.WALL_TIME.format(wall);
-        return new SandboxCall(before, profile.wallTime(), ExitReason.measured(Resource.WALL_TIME, reason), true);
+        return new SandboxCall(before, profile.wallTime(), () -> wallTimeExceeded(profile), true);
+    }
+
+    private static ExitReason wallTimeExceeded(SandboxProfile profile) {
+        String limit = Resource.WALL_TIME.format(profile.limit(Resource.WALL_TIME));
+        return ExitReason.measured(Resource.WALL_TIME, "its task took longer than " + limit);
+    }
+
+    /** Creates a call that runs a batch. Its CPU time is not read unless the call lasts longer than a batch may. */
+    static SandboxCall batch(SandboxProfile profile, Duration before) {
+        SandboxCall call = task(profile, before);
+        call.nextCpuCheckNanos = call.startNanos + FIRST_BATCH_CPU_CHECK_NANOS;
+        return call;
+    }
+
+    /** Records that the next task of a batch has started. Each task gets the full wall time. */
+    void startNextTask(long nowNanos) {
+        deadlineNanos = nowNanos + longestNanos;
+    }
+
+    /** Returns whether the request or the current task has used up its wall time. */
+    boolean isOverdue(long nowNanos) {
+        return nowNanos - deadlineNanos >= 0;
     }
 
     /** Records that the request has been written. */
@@ -85,8 +111,8 @@ final class SandboxCall {
     void check(long nowNanos, SandboxProfile profile, CpuTimeReader cpuTime, ExitState exitState) {
         if (caller.isInterrupted()) {
             kill(exitState, ExitReason.INTERRUPTED);
-        } else if (nowNanos - deadlineNanos >= 0) {
-            kill(exitState, timeoutReason);
+        } else if (isOverdue(nowNanos)) {
+            kill(exitState, timeoutReason.get());
         } else if (task && nowNanos - nextCpuCheckNanos >= 0) {
             checkCpuTime(nowNanos, profile.limit(Resource.CPU_TIME), cpuTime.nanos(), exitState);
         }

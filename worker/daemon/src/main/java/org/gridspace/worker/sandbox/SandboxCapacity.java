@@ -5,7 +5,8 @@ package org.gridspace.worker.sandbox;
  * operating system enforces ({@code RLIMIT_DATA}), not at its actual usage. Immutable.
  *
  * @param children the number of processes that may be borrowed at the same time
- * @param spares the number of additional unused processes that are kept ready: 1, or 0 if there is not enough memory
+ * @param spares the number of additional processes that are kept ready for the next job: 1, or 0 if there is not enough
+ *     memory
  * @param childBytes the maximum memory of one process
  */
 record SandboxCapacity(int children, int spares, long childBytes) {

@@ -25,7 +25,8 @@ public record SandboxConfig(
     public SandboxConfig {
         if (slots < 1 || maxChildren < slots || maxChildren > 1_000) {
             throw new IllegalArgumentException(
-                    "1 <= slots <= maxChildren <= 1000 does not hold: " + slots + ", " + maxChildren);
+                    "a sandbox needs at least 1 slot, and a process limit between the number of slots and 1000; the slots and the limit are "
+                            + slots + ", " + maxChildren);
         }
         if (memory < 1) {
             throw new IllegalArgumentException("the memory limit must be positive, not " + memory + " bytes");

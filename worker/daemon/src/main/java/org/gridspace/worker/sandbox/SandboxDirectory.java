@@ -2,11 +2,18 @@ package org.gridspace.worker.sandbox;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.UserPrincipal;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,10 +37,19 @@ final class SandboxDirectory implements AutoCloseable {
 
     private static final String LOCK = "lock";
     private static final String INPUTS = "inputs";
-    private static final List<Path> PUBLIC = List.of(Path.of("/tmp"), Path.of("/var/tmp"));
+    private static final String SCRATCH_PREFIX = "scratch-";
 
     private final Path path;
     private volatile @Nullable ExclusiveFileLock claim;
+    private final Map<Path, byte[]> contents = new HashMap<>(); // guarded by this, as are all below
+    private final List<Path> required = new ArrayList<>();
+    private @Nullable ImageRestorer imageRestorer;
+    private @Nullable UserPrincipal owner;
+
+    /** Creates the missing files of the runtime image and the JDK again. */
+    interface ImageRestorer {
+        void restore() throws IOException;
+    }
 
     private SandboxDirectory(Path path) {
         this.path = path;
@@ -44,37 +60,13 @@ final class SandboxDirectory implements AutoCloseable {
      * that no longer exist.
      */
     static SandboxDirectory planned() throws IOException {
-        Path temporary = place(Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath(), LaunchPlan.dropsRoot());
-        removeAbandoned(temporary);
+        var probe = new FileSystemProbe();
+        Path temporary = SandboxLocation.choose(probe);
+        removeAbandoned(temporary, probe);
         String self = Long.toString(ProcessHandle.current().pid());
         String random = Long.toUnsignedString(RANDOM.nextLong());
         return new SandboxDirectory(
                 temporary.resolve(PREFIX + self + "-" + (Os.isLinux() ? startOf(self) : "0") + "-" + random));
-    }
-
-    /**
-     * Returns the parent directory for the sandbox's directory.
-     *
-     * @param temporary this process's temporary directory
-     * @param forOthers whether sandbox processes run as other users, who may not have access to that directory
-     */
-    static Path place(Path temporary, boolean forOthers) {
-        return !forOthers || isOpen(temporary)
-                ? temporary
-                : PUBLIC.stream().filter(SandboxDirectory::isOpen).findFirst().orElse(temporary);
-    }
-
-    private static boolean isOpen(Path folder) {
-        try {
-            for (Path each = folder.toRealPath(); each != null; each = each.getParent()) {
-                if (!Files.getPosixFilePermissions(each).contains(PosixFilePermission.OTHERS_EXECUTE)) {
-                    return false;
-                }
-            }
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /**
@@ -104,6 +96,90 @@ final class SandboxDirectory implements AutoCloseable {
         }
     }
 
+    /**
+     * Records the files that the directory contains now, so that {@link #restore} can create them again.
+     *
+     * @param runtimeJar a file of the runtime image, which may be outside the directory
+     */
+    synchronized void rememberFiles(Path runtimeJar, ImageRestorer restorer) throws IOException {
+        required.addAll(List.of(path.resolve(LOCK), inputs(), runtimeJar));
+        try (Stream<Path> entries = Files.list(path)) {
+            for (Path entry : entries.toList()) {
+                if (required.contains(entry) && !entry.equals(runtimeJar) || isScratch(entry)) {
+                    continue; // reading the lock file would release the lock
+                }
+                if (Files.isRegularFile(entry)) {
+                    contents.put(entry, Files.readAllBytes(entry));
+                }
+                try (Stream<Path> files = Files.walk(entry)) {
+                    files.forEach(required::add);
+                }
+            }
+        }
+        owner = Files.getOwner(path);
+        imageRestorer = restorer;
+    }
+
+    private static boolean isScratch(Path entry) {
+        return entry.getFileName().toString().startsWith(SCRATCH_PREFIX);
+    }
+
+    /** Returns the scratch directory for a process that has no mount namespace. */
+    Path scratch(long process) {
+        return path.resolve(SCRATCH_PREFIX + process);
+    }
+
+    /** Creates the remembered files again if any is missing, for example because the system has cleaned them up. */
+    synchronized void restore() throws IOException {
+        if (imageRestorer == null) {
+            return;
+        }
+        boolean exists = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+        if (exists && !Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).equals(owner)) {
+            throw new IOException("another user has replaced the directory " + path + "; restart the worker");
+        }
+        if (required.stream().allMatch(Files::exists)) {
+            return;
+        }
+        if (!exists) {
+            release();
+            SandboxLocation.create(Objects.requireNonNull(path.getParent()));
+            create();
+        }
+        if (!Files.exists(path.resolve(LOCK))) {
+            release();
+            claim = ExclusiveFileLock.tryAcquire(path.resolve(LOCK)).orElse(null);
+        }
+        if (!Files.exists(inputs())) {
+            Os.setMode(Files.createDirectory(inputs()), Os.isLinux() ? "-wx--x--x" : "rwx------");
+        }
+        for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
+            if (!Files.exists(file.getKey())) {
+                Os.setMode(Files.write(file.getKey(), file.getValue()), "rw-r--r--");
+            }
+        }
+        imageRestorer.restore();
+        required.removeIf(file -> file.startsWith(path) && !Files.exists(file));
+        System.getLogger(SandboxDirectory.class.getName())
+                .log(System.Logger.Level.INFO, "Files in " + path + " were deleted; the worker has created them again");
+    }
+
+    /** Returns a check whether the input directory is still the one that exists now. */
+    BooleanSupplier watchInputs() {
+        Object first = identityOfInputs();
+        return () -> first != null && first.equals(identityOfInputs());
+    }
+
+    /** Returns null if the directory is missing. A mount keeps the inode of a deleted directory from being reused. */
+    private @Nullable Object identityOfInputs() {
+        try {
+            return Objects.requireNonNullElse(
+                    Files.readAttributes(inputs(), BasicFileAttributes.class).fileKey(), inputs());
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
     Path path() {
         return path;
     }
@@ -116,8 +192,14 @@ final class SandboxDirectory implements AutoCloseable {
         return path.resolve(INPUTS);
     }
 
+    /** Stops restoring the files, so that they stay deleted. */
+    synchronized void forgetFiles() {
+        imageRestorer = null;
+    }
+
     @Override
     public void close() {
+        forgetFiles();
         release();
         delete(path);
     }
@@ -139,14 +221,17 @@ final class SandboxDirectory implements AutoCloseable {
 
     /**
      * Deletes the sandbox directories of workers that no longer exist, and kills their remaining sandbox processes. A
-     * worker's cleanup process normally does this, unless it was killed together with the worker.
+     * worker's cleanup process normally does this, unless it was killed together with the worker. Deletes nothing on a
+     * file system that other machines may share, because neither locks nor process IDs identify their workers.
      */
-    static void removeAbandoned(Path temporary) throws IOException {
-
+    static void removeAbandoned(Path temporary, FileSystemProbe probe) throws IOException {
         List<Path> entries;
         try (Stream<Path> all = Files.list(temporary)) {
             entries = all.filter(p -> p.getFileName().toString().startsWith(PREFIX))
                     .toList();
+        }
+        if (entries.isEmpty() || Os.isLinux() && !probe.isLocal(temporary)) {
+            return;
         }
         for (Path entry : entries) {
             Matcher name = NAME.matcher(entry.getFileName().toString());

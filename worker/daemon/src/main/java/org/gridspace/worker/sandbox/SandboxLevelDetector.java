@@ -19,8 +19,8 @@ import org.gridspace.policy.SandboxProfile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the strongest sandbox level that passes the probes on this machine, and what is missing for the higher levels.
- * Confined to one thread.
+ * Finds the strongest sandbox level that passes the self-tests ({@link SandboxProber}) on this machine, and determines
+ * what the machine lacks for the stronger levels. Confined to one thread.
  */
 final class SandboxLevelDetector {
     private final SandboxProfile profile;
@@ -31,13 +31,15 @@ final class SandboxLevelDetector {
     private final Map<String, Set<SandboxLevel>> missing = new LinkedHashMap<>();
 
     /**
-     * The result of the detection. Immutable.
+     * The result of the detection.
      *
      * @param plan the plan for starting sandbox processes at the detected level
      * @param missing what is missing for higher levels or for the full strength of this level, one line per item,
      *     including how to fix it
+     * @param probed the process that has passed the probes and can serve the first job, or null if it has been closed
      */
-    record DetectedLevel(LaunchPlan plan, List<String> missing) {}
+    record DetectedLevel(
+            LaunchPlan plan, List<String> missing, @Nullable SandboxProcess probed) {}
 
     SandboxLevelDetector(
             SandboxProfile profile,
@@ -62,9 +64,12 @@ final class SandboxLevelDetector {
     DetectedLevel find(@Nullable SandboxLevel demanded) throws PolicyProblem, IOException, InterruptedException {
         List<SandboxLevel> candidates = demanded == null ? List.of(SandboxLevel.values()) : List.of(demanded);
         for (SandboxLevel level : candidates) {
-            Optional<LaunchPlan> plan = confirmed(level);
-            if (plan.isPresent()) {
-                return new DetectedLevel(plan.get(), shortfalls(level, demanded));
+            try {
+                LaunchPlan plan = plan(level);
+                SandboxProcess probed = probe(plan);
+                return new DetectedLevel(plan, shortfalls(level, demanded), probed);
+            } catch (SandboxUnavailableException e) {
+                recordMissing(level, String.valueOf(e.getMessage()));
             }
         }
         String why = String.join("; ", missing.keySet());
@@ -74,23 +79,38 @@ final class SandboxLevelDetector {
                         : "sandbox level " + demanded + " is not available: " + why);
     }
 
-    private Optional<LaunchPlan> confirmed(SandboxLevel level) throws PolicyProblem, IOException, InterruptedException {
+    /**
+     * Probes a level with a new process, and returns that process if it can go on to serve a job.
+     *
+     * @throws SandboxUnavailableException if the level does not work
+     */
+    private @Nullable SandboxProcess probe(LaunchPlan plan) throws SandboxUnavailableException, InterruptedException {
+        SandboxProcess process;
         try {
-            LaunchPlan plan = plan(level);
-            Optional<String> problem = SandboxProber.problem(
-                    plan,
-                    resources.factory(plan, context, ProcessPriority.USUAL),
-                    profile,
-                    network,
-                    resources.folder().path());
-            if (problem.isEmpty()) {
-                return Optional.of(plan);
-            }
-            recordMissing(level, problem.get());
-        } catch (SandboxUnavailableException e) {
-            recordMissing(level, String.valueOf(e.getMessage()));
+            process = resources.factory(plan, context, ProcessPriority.USUAL).create();
+        } catch (IOException e) {
+            throw new SandboxUnavailableException(SandboxProber.explain(plan.level(), e));
         }
-        return Optional.empty();
+        boolean isKept = false;
+        try {
+            Optional<String> problem = SandboxProber.problem(
+                    plan, process, profile, network, resources.folder().path());
+            if (problem.isPresent()) {
+                throw new SandboxUnavailableException(problem.get());
+            }
+            // A security manager counts what the probe has done, and the probe runs at the usual priority.
+            if (plan.level().guard(profile) == SecurityMode.NONE && resources.priority() == ProcessPriority.USUAL) {
+                process.unloadProbe();
+                isKept = true;
+            }
+            return isKept ? process : null;
+        } catch (SandboxProcessDiedException e) { // the level works, and the first job gets a new process
+            return null;
+        } finally {
+            if (!isKept) {
+                process.close();
+            }
+        }
     }
 
     private void recordMissing(SandboxLevel level, String what) {
@@ -114,7 +134,9 @@ final class SandboxLevelDetector {
                 && !profile.restrictionsNeedingSecurityManager().isEmpty()) {
             throw new SandboxUnavailableException("the policy contains rules that only a security manager can enforce: "
                     + String.join(", ", profile.restrictionsNeedingSecurityManager())
-                    + (profile.everythingInside() ? "; everythingInside disables the security manager" : ""));
+                    + (profile.everythingInside()
+                            ? "; everythingInside disables the security manager (remove either these rules or everythingInside)"
+                            : ""));
         }
         if (level.isolated()) {
             Path folder = resources.folder().path();

@@ -29,8 +29,9 @@ import org.gridspace.worker.sandbox.probe.LimitsTask;
 import org.gridspace.worker.sandbox.probe.ProbeTask;
 
 /**
- * Verifies a sandbox level with a real sandbox process, by testing what the operating system lets the process reach and
- * what probe tasks can do under the policy. Each level is tested for exactly what it guarantees. Stateless.
+ * Verifies that a sandbox level (a strength of isolation) works on this machine. It starts a real sandbox process and
+ * tests what the operating system lets the process reach and what probe tasks can do under the policy. Each level is
+ * tested for exactly what it guarantees. Stateless.
  */
 final class SandboxProber {
     private static final List<String> PROBES =
@@ -39,17 +40,16 @@ final class SandboxProber {
 
     private SandboxProber() {}
 
-    /** Returns a one-line reason why the level does not work, or empty if it works. */
+    /** Returns a one-line reason why the level does not work, or empty if it works. Does not close the new process. */
     static Optional<String> problem(
             LaunchPlan plan,
-            SandboxProcessFactory factory,
+            SandboxProcess sandboxProcess,
             SandboxProfile profile,
             TaskNetwork network,
             Path workersFolder)
             throws InterruptedException {
         SandboxLevel level = plan.level();
-        try (SandboxProcess sandboxProcess = factory.create();
-                ServerSocket listener = listener()) {
+        try (ServerSocket listener = listener()) {
             if (level.isolated()) {
                 List<String> reached = new ArrayList<>(sandboxProcess.examine(listener.getLocalPort()));
                 if (network.granted()) {
@@ -160,7 +160,8 @@ final class SandboxProber {
         }
     }
 
-    private static String explain(SandboxLevel level, IOException e) {
+    /** Returns a one-line reason why a process could not be started or probed. */
+    static String explain(SandboxLevel level, IOException e) {
         String said = e.getCause() instanceof SandboxProcessDiedException died
                         && !died.lastOutput().isEmpty()
                 ? died.lastOutput().get(died.lastOutput().size() - 1)

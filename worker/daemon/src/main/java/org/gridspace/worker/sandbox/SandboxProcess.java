@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.Frame;
 import org.gridspace.child.protocol.FrameInput;
@@ -28,6 +31,9 @@ public final class SandboxProcess implements TaskRunner {
     private static final long CRASH_SECONDS = 5;
     private static final int SMALL_FRAME = 1 << 16;
 
+    /** The time without a value after which a ping makes the running task the last of its batch. */
+    private static final long SLOW_TASK_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
+
     private final Process process;
     private final SandboxProcessContext context;
     private final FrameInput in;
@@ -38,11 +44,17 @@ public final class SandboxProcess implements TaskRunner {
     private final CpuBudget cpuBudget;
     private volatile @Nullable SandboxCall call;
     private @Nullable TaskRequestHandler currentPort;
+    private @Nullable Frame unread; // the first frame of the task that runAhead has left running
+    private long aheadSinceNanos; // the start of that task
+    private volatile boolean isAhead;
+    private long reportedNanos;
     private final ByteArrayOutputStream parts = new ByteArrayOutputStream(0); // result, if there is no port
     private int partBytes;
     private Duration loaded = Duration.ZERO; // load time, charged to the first task
     private volatile @Nullable ResourceUsageMonitor usageMonitor; // set on load if usage is measured from outside
     private volatile @Nullable Runnable whenClosed;
+    private volatile Consumer<TaskReply.Threw> onException = threw -> {};
+    private volatile BooleanSupplier seesInputs = () -> true;
 
     /** Wraps a process that was just started. */
     SandboxProcess(Process process, SandboxProcessContext context) {
@@ -69,6 +81,25 @@ public final class SandboxProcess implements TaskRunner {
                 SandboxCall.request(START_TIMEOUT, "was not ready"),
                 SMALL_FRAME,
                 FrameType.READY);
+    }
+
+    /** Has the kernel limit the memory of a process that is ready. */
+    void confine(DelegatedCgroup cgroup, String name) {
+        long maxBytes = new KernelLimits(context.profile()).memoryWithScratch();
+        exitState.explainKillsBy(cgroup.confine(process, name, maxBytes));
+    }
+
+    /** Sets the check behind {@link #seesInputs}. */
+    void checkInputsBy(BooleanSupplier check) {
+        seesInputs = check;
+    }
+
+    /**
+     * Returns false if the input directory has been deleted since the process started. The process cannot see a
+     * directory that was created in its place.
+     */
+    public boolean seesInputs() {
+        return seesInputs.getAsBoolean();
     }
 
     /** Returns whether an unused process still responds to a ping. */
@@ -106,6 +137,19 @@ public final class SandboxProcess implements TaskRunner {
         } catch (BadFrameException e) {
             throw protocolViolation(e);
         }
+    }
+
+    /**
+     * Makes a process that has run only the worker's own probe ready to load a job. A process that has run a job's code
+     * must never be reused.
+     */
+    void unloadProbe() throws SandboxProcessDiedException {
+        exchange(
+                out.begin(FrameType.UNLOAD),
+                SandboxCall.request(PING_TIMEOUT, "did not respond"),
+                SMALL_FRAME,
+                FrameType.UNLOADED);
+        usageMonitor = null;
     }
 
     /** Returns the ID of the outermost process. Killing that process also kills the processes inside it. */
@@ -157,15 +201,23 @@ public final class SandboxProcess implements TaskRunner {
      * @throws SandboxProcessDiedException if the process exited, or rejected the jar, in which case it is killed
      */
     public void load(String sha256, byte[] jar, List<Path> program) throws SandboxProcessDiedException {
+        load(sha256, jar, program, null);
+    }
+
+    /** Like {@link #load(String, byte[], List)}. A job that trusts this worker also gets its key for task data. */
+    public void load(String sha256, byte[] jar, List<Path> program, byte @Nullable [] taskDataKey)
+            throws SandboxProcessDiedException {
         if (jar.length > SandboxProcessSettings.MAX_JAR) {
             throw new IllegalArgumentException("the jar is too large: " + jar.length + " bytes");
         }
-        if (context.measures()) {
-            usageMonitor = new ResourceUsageMonitor(process.toHandle(), cpuTime, context, exitState);
+        ResourceUsageMonitor.Layout measured = context.measured();
+        if (measured != null) {
+            usageMonitor = new ResourceUsageMonitor(process.toHandle(), cpuTime, context, measured, exitState);
         }
         SandboxCall loading = SandboxCall.task(context.profile(), Duration.ZERO);
         FrameOutput request = out.begin(FrameType.LOAD).text(sha256).number(program.size());
         program.forEach(place -> request.text(place.toString()));
+        request.bytes(taskDataKey);
         Frame reply =
                 exchange(request.rest(jar, jar.length), loading, SMALL_FRAME, FrameType.LOADED, FrameType.REFUSED);
         if (reply.type() == FrameType.REFUSED) {
@@ -218,24 +270,91 @@ public final class SandboxProcess implements TaskRunner {
         }
     }
 
+    @Override
+    public void runAhead(BatchRequest batch, Consumer<byte[]> values)
+            throws SandboxProcessDiedException, InterruptedException {
+        SandboxCall running = SandboxCall.batch(context.profile(), loaded);
+        loaded = Duration.ZERO;
+        aheadSinceNanos = running.startNanos();
+        heartbeat.beat();
+        isAhead = true;
+        try {
+            unread = supervise(running, () -> {
+                batch.writeTo(out).send();
+                running.sent();
+                return readValues(batch, running, values);
+            });
+        } catch (SandboxProcessDiedException e) {
+            throw unlessInterrupted(e);
+        } finally {
+            isAhead = false;
+        }
+    }
+
+    /** Passes on the values of a batch's tasks, and returns the first other frame. */
+    private Frame readValues(BatchRequest batch, SandboxCall running, Consumer<byte[]> values)
+            throws IOException, SandboxProcessDiedException {
+        int freeBytes = batch.freeBytes();
+        for (int left = batch.tasks().size() - 1; ; left--) {
+            Frame frame = read(Math.max(longestReply(), TaskRequestHandler.MAX_REQUEST));
+            if (frame.type() != FrameType.NEXT) {
+                return frame;
+            }
+            reportedNanos += frame.longNumber();
+            frame.requireAtMost(
+                    Math.min(batch.maxValueBytes(), context.settings().resultBytes()));
+            byte[] value = frame.rest();
+            freeBytes -= value.length;
+            if (left == 0 || freeBytes <= 0) {
+                throw new BadFrameException("the sandbox process continued a batch beyond its end");
+            }
+            aheadSinceNanos = System.nanoTime();
+            running.startNextTask(aheadSinceNanos);
+            exitState.begin(aheadSinceNanos);
+            values.accept(value);
+        }
+    }
+
+    @Override
+    public long takeReportedNanos() {
+        long nanos = Math.max(0, reportedNanos);
+        reportedNanos = 0;
+        return nanos;
+    }
+
+    private int longestReply() {
+        return Math.min(context.settings().resultBytes(), SandboxProcessSettings.RESULT_PART_BYTES)
+                + SandboxProcessSettings.FRAME_OVERHEAD_BYTES;
+    }
+
+    private SandboxProcessDiedException unlessInterrupted(SandboxProcessDiedException death)
+            throws InterruptedException {
+        if (exitState.isInterrupted()) {
+            Thread.interrupted();
+            throw new InterruptedException("interrupted while running a task; the sandbox process was killed");
+        }
+        return death;
+    }
+
     private TaskReply run(FrameOutput request, byte[] task) throws SandboxProcessDiedException, InterruptedException {
         if (task.length > SandboxProcessSettings.MAX_TASK) {
             throw new IllegalArgumentException("the task is too large: " + task.length + " bytes");
         }
         parts.reset();
         partBytes = 0;
-        SandboxCall running = SandboxCall.task(context.profile(), loaded);
+        boolean hasStarted = unread != null;
+        SandboxCall running = SandboxCall.task(
+                context.profile(), hasStarted ? Duration.ofNanos(System.nanoTime() - aheadSinceNanos) : loaded);
         loaded = Duration.ZERO;
         try {
-            Frame reply = exchange(
-                    request.rest(task, task.length),
-                    running,
-                    Math.min(context.settings().resultBytes(), SandboxProcessSettings.RESULT_PART_BYTES)
-                            + SandboxProcessSettings.FRAME_OVERHEAD_BYTES,
-                    FrameType.RETURNED,
-                    FrameType.THREW,
-                    FrameType.NOT_LOADABLE,
-                    FrameType.LIMIT);
+            Frame reply = supervise(running, () -> {
+                if (!hasStarted) {
+                    request.send(task, task.length);
+                }
+                running.sent();
+                return next(
+                        longestReply(), FrameType.RETURNED, FrameType.THREW, FrameType.NOT_LOADABLE, FrameType.LIMIT);
+            });
             if (reply.type() == FrameType.LIMIT) {
                 throw limit(reply);
             }
@@ -243,16 +362,13 @@ public final class SandboxProcess implements TaskRunner {
         } catch (BadFrameException e) {
             throw protocolViolation(e);
         } catch (SandboxProcessDiedException e) {
-            if (exitState.isInterrupted()) {
-                Thread.interrupted();
-                throw new InterruptedException("interrupted while running a task; the sandbox process was killed");
-            }
-            throw e;
+            throw unlessInterrupted(e);
         }
     }
 
     private TaskReply reply(Frame frame) throws BadFrameException {
         if (frame.type() == FrameType.RETURNED) {
+            reportedNanos += frame.longNumber();
             byte[] value = frame.rest();
             count(value);
             if (parts.size() == 0) {
@@ -271,6 +387,9 @@ public final class SandboxProcess implements TaskRunner {
                         cut(frame.text(), SandboxProcessSettings.MAX_MESSAGE),
                         cut(frame.text(), SandboxProcessSettings.MAX_MESSAGE));
         frame.end();
+        if (reply instanceof TaskReply.Threw threw) {
+            onException.accept(threw);
+        }
         return reply;
     }
 
@@ -288,7 +407,8 @@ public final class SandboxProcess implements TaskRunner {
         String detail = DeathCertificate.cleaned(frame.text(), DeathCertificate.MAX_LINE);
         String trace = frame.textOrNull();
         frame.end();
-        Resource limit = Resource.named(label).orElseThrow(() -> new BadFrameException("unknown limit name"));
+        Resource limit = Resource.named(label)
+                .orElseThrow(() -> new BadFrameException("the sandbox process reported an unknown limit name"));
         exitState.ending(ExitReason.reported(
                 limit, detail, trace == null ? null : cut(trace, SandboxProcessSettings.MAX_TRACE)));
         return exitState.awaitDeath();
@@ -302,16 +422,27 @@ public final class SandboxProcess implements TaskRunner {
         return text == null ? null : cut(text, SandboxProcessSettings.MAX_MESSAGE);
     }
 
-    /** Sends a frame and reads the reply on the calling thread, under the supervision of the watchdog. */
+    /** Sends a frame and reads the reply. */
     private Frame exchange(FrameOutput request, SandboxCall next, int longest, FrameType... expected)
             throws SandboxProcessDiedException {
+        return supervise(next, () -> {
+            request.send();
+            next.sent();
+            return next(longest, expected);
+        });
+    }
+
+    private interface Conversation {
+        Frame run() throws IOException, SandboxProcessDiedException;
+    }
+
+    /** Communicates with the process on the calling thread, under the supervision of the watchdog. */
+    private Frame supervise(SandboxCall next, Conversation conversation) throws SandboxProcessDiedException {
         exitState.begin(next.startNanos());
         call = next;
         context.watchdog().wake();
         try {
-            request.send();
-            next.sent();
-            Frame reply = next(longest, expected);
+            Frame reply = conversation.run();
             if (!next.end()) {
                 throw exitState.awaitDeath();
             }
@@ -332,11 +463,7 @@ public final class SandboxProcess implements TaskRunner {
     private Frame next(int longest, FrameType... expected) throws IOException, SandboxProcessDiedException {
         TaskRequestHandler port = currentPort;
         while (true) {
-            Frame frame = in.next(port == null ? longest : Math.max(longest, TaskRequestHandler.MAX_REQUEST));
-            if (frame == null) {
-                throw exitState.awaitDeath();
-            }
-            heartbeat.beat();
+            Frame frame = read(port == null ? longest : Math.max(longest, TaskRequestHandler.MAX_REQUEST));
             if (List.of(expected).contains(frame.type())) {
                 frame.requireAtMost(longest);
                 return frame;
@@ -365,9 +492,20 @@ public final class SandboxProcess implements TaskRunner {
         }
     }
 
+    private Frame read(int longest) throws IOException, SandboxProcessDiedException {
+        Frame frame = unread != null ? unread : in.next(longest);
+        unread = null;
+        if (frame == null) {
+            throw exitState.awaitDeath();
+        }
+        heartbeat.beat();
+        return frame;
+    }
+
     private void printed(long leftOut, byte[] text, @Nullable TaskRequestHandler port) throws BadFrameException {
         if (leftOut < 0) {
-            throw new BadFrameException("negative count of dropped output bytes: " + leftOut);
+            throw new BadFrameException(
+                    "the sandbox process reported a negative count of dropped output bytes: " + leftOut);
         }
         exitState.printed(text);
         if (port != null) {
@@ -390,7 +528,7 @@ public final class SandboxProcess implements TaskRunner {
             return false;
         }
         current.check(nowNanos, context.profile(), cpuTime, exitState);
-        if (current.isRunning() && heartbeat.isDue(nowNanos)) {
+        if (current.isRunning() && (isAhead ? heartbeat.isDue(nowNanos, SLOW_TASK_NANOS) : heartbeat.isDue(nowNanos))) {
             heartbeat.announce(nowNanos);
             context.watchdog().runOnHelperThread(heartbeat::ping);
         } else if (heartbeat.isStuck(nowNanos)) {
@@ -410,6 +548,11 @@ public final class SandboxProcess implements TaskRunner {
         ResourceUsageMonitor used = usageMonitor;
         long next = cpuBudget.measureIfDue(nowNanos);
         return used == null ? next : Math.min(next, used.measureIfDue(nowNanos));
+    }
+
+    /** Sets the listener for the exceptions that tasks throw. */
+    void onException(Consumer<TaskReply.Threw> listener) {
+        onException = listener;
     }
 
     /** Registers an action that runs once when this process is closed. */

@@ -7,8 +7,10 @@ import java.util.List;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.child.protocol.SandboxProcessSettings.PermissionSpec;
 import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
+import org.gridspace.disk.Os;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings and services that all processes of a sandbox share. Immutable, except for the watchdog, which is
@@ -17,10 +19,14 @@ import org.gridspace.policy.SandboxProfile;
  * @param profile the compiled policy
  * @param settings the policy in the form that is sent to a sandbox process
  * @param watchdog kills processes that exceed their time limits
- * @param measures whether the worker measures a process's resource usage, because nothing inside the process does
+ * @param measured where the worker measures a process's resource usage, or null if a security manager restricts the
+ *     process or the system is not Linux
  */
 record SandboxProcessContext(
-        SandboxProfile profile, SandboxProcessSettings settings, Watchdog watchdog, boolean measures) {
+        SandboxProfile profile,
+        SandboxProcessSettings settings,
+        Watchdog watchdog,
+        ResourceUsageMonitor.@Nullable Layout measured) {
     static SandboxProcessContext of(SandboxProfile profile, TaskNetwork network, Watchdog watchdog) {
         List<PermissionSpec> permits = new ArrayList<>(network.permits());
         profile.permissions().forEach(p -> permits.add(new PermissionSpec(p.className(), p.target(), p.actions())));
@@ -33,7 +39,7 @@ record SandboxProcessContext(
                 Math.toIntExact(profile.limit(Resource.THREADS)),
                 Math.toIntExact(profile.limit(Resource.FILES)),
                 permits);
-        return new SandboxProcessContext(profile, settings, watchdog, false);
+        return new SandboxProcessContext(profile, settings, watchdog, null);
     }
 
     private static PermissionSpec files(Path folder, String actions) {
@@ -42,13 +48,21 @@ record SandboxProcessContext(
 
     /** Returns a copy that also grants tasks the given actions on the contents of a directory. */
     SandboxProcessContext granting(Path folder, String actions) {
-        return new SandboxProcessContext(profile, settings.with(List.of(files(folder, actions))), watchdog, measures);
+        return new SandboxProcessContext(profile, settings.with(List.of(files(folder, actions))), watchdog, measured);
     }
 
-    /** Returns a copy for processes at the given sandbox level. */
-    SandboxProcessContext at(SandboxLevel level) {
+    /**
+     * Returns a copy for a process at the given sandbox level.
+     *
+     * @param scratch the scratch directory as the process sees it
+     */
+    SandboxProcessContext at(SandboxLevel level, Path scratch) {
         SecurityMode guard = level.guard(profile);
-        boolean measures = profile.scratch() && level.isolated() && guard != SecurityMode.ALL;
-        return new SandboxProcessContext(profile, settings.withGuard(guard), watchdog, measures);
+        var layout = new ResourceUsageMonitor.Layout(level.isolated(), profile.scratch() ? scratch : null);
+        return new SandboxProcessContext(
+                profile,
+                settings.withGuard(guard),
+                watchdog,
+                Os.isLinux() && guard != SecurityMode.ALL ? layout : null);
     }
 }

@@ -3,57 +3,73 @@ package org.gridspace.worker.sandbox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.apache.commons.pool2.BasePooledObjectFactory;
 import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
 import org.gridspace.disk.Os;
+import org.jspecify.annotations.Nullable;
 
-/** Starts, validates and destroys the unused sandbox processes of the pool. Thread-safe. */
+/**
+ * Starts, validates and destroys sandbox processes for the pool in which a {@link Sandbox} keeps spare processes until
+ * a job needs one. Thread-safe.
+ */
 final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess> {
     private final LaunchPlan plan;
-    private final ProcessStarter starter;
+    private final SandboxResources resources;
     private final CleanupProcess cleanupProcess;
     private final Path folder;
     private final ProcessPriority priority;
     private final SandboxProcessContext context;
+    private final AtomicReference<@Nullable SandboxProcess> adopted = new AtomicReference<>();
 
-    /**
-     * Creates a factory for processes at the plan's sandbox level.
-     *
-     * @param folder the directory for the temporary files of processes that have no mount namespace
-     */
+    /** Creates a factory for processes at the plan's sandbox level. */
     SandboxProcessFactory(
-            LaunchPlan plan,
-            ProcessStarter starter,
-            CleanupProcess cleanupProcess,
-            Path folder,
-            SandboxProcessContext context,
-            ProcessPriority priority) {
+            LaunchPlan plan, SandboxResources resources, SandboxProcessContext context, ProcessPriority priority) {
         this.priority = priority;
         this.plan = plan;
-        this.starter = starter;
-        this.cleanupProcess = cleanupProcess;
-        this.folder = folder;
-        this.context = context.at(plan.level());
+        this.resources = resources;
+        this.cleanupProcess = resources.cleanupProcess();
+        this.folder = resources.folder().path();
+        this.context = context;
+    }
+
+    /** Makes the next call of {@link #create} return a running process that has not loaded any job. */
+    void adopt(SandboxProcess unused) {
+        adopted.set(unused);
     }
 
     @Override
     public SandboxProcess create() throws IOException {
+        SandboxProcess unused = adopted.getAndSet(null);
+        return unused != null ? unused : start();
+    }
+
+    private SandboxProcess start() throws IOException {
         cleanupProcess.ensureRunning();
+        resources.restoreFiles();
+        BooleanSupplier seesInputs = resources.inputsOwner().watchInputs();
         long number = cleanupProcess.nextChild();
         Path scratch = scratch(number);
-        Process process = starter.start(
-                plan.directory(), priority.wrapCommand(plan.command(cleanupProcess.mark(number), scratch)));
-        SandboxProcessContext own = context;
+        Process process = resources
+                .starter()
+                .start(plan.directory(), priority.wrapCommand(plan.command(cleanupProcess.mark(number), scratch)));
+        SandboxProcessContext own = context.at(plan.level(), scratch);
         if (isOutside(scratch)) {
             process.onExit().thenAccept(ended -> delete(scratch));
-            own = context.granting(scratch, "read,write,delete");
+            own = own.granting(scratch, "read,write,delete");
         }
         SandboxProcess sandboxProcess = new SandboxProcess(process, own);
+        sandboxProcess.checkInputsBy(seesInputs);
         boolean ready = false;
         try {
             sandboxProcess.begin();
             priority.lowerAutogroup(process);
+            DelegatedCgroup cgroup = resources.cgroup();
+            if (cgroup != null) {
+                sandboxProcess.confine(cgroup, folder.getFileName() + "-" + number);
+            }
             ready = true;
             return sandboxProcess;
         } catch (SandboxProcessDiedException e) {
@@ -74,7 +90,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         if (plan.level().isolated() || !context.profile().scratch()) {
             return BubblewrapArgs.scratch(context.profile());
         }
-        Path scratch = Files.createDirectory(folder.resolve("scratch-" + number));
+        Path scratch = Files.createDirectory(resources.folder().scratch(number));
         return Os.setMode(scratch, "rwxrwxrwx");
     }
 
@@ -102,7 +118,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
     @Override
     public boolean validateObject(PooledObject<SandboxProcess> pooled) {
         SandboxProcess sandboxProcess = pooled.getObject();
-        return sandboxProcess.isAlive() && sandboxProcess.respondsToPing();
+        return sandboxProcess.isAlive() && sandboxProcess.seesInputs() && sandboxProcess.respondsToPing();
     }
 
     @Override

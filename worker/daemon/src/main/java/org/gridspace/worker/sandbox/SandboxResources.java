@@ -9,21 +9,25 @@ import org.jspecify.annotations.Nullable;
  * level is known and are released last. Thread-safe.
  *
  * @param folder the sandbox's directory
- * @param inputs the directory for job inputs
+ * @param inputsOwner the sandbox directory that contains the job inputs
  * @param starter starts the sandbox processes
  * @param cleanupProcess kills the sandbox processes if the worker cannot
  * @param watchdog kills processes that exceed their time limits
+ * @param cgroup limits the memory of each process, or null if the system has not delegated a control group
  */
 record SandboxResources(
         SandboxDirectory folder,
-        Path inputs,
+        SandboxDirectory inputsOwner,
         ProcessStarter starter,
         CleanupProcess cleanupProcess,
         Watchdog watchdog,
-        ProcessPriority priority)
+        ProcessPriority priority,
+        @Nullable DelegatedCgroup cgroup)
         implements AutoCloseable {
-    /** @param inputs another sandbox's input directory to share, or null to use a separate one */
-    static SandboxResources open(@Nullable Path inputs, ProcessPriority priority) throws IOException {
+    /** @param inputsOwner the directory of another sandbox whose inputs to share, or null to use separate ones */
+    static SandboxResources open(
+            @Nullable SandboxDirectory inputsOwner, ProcessPriority priority, @Nullable DelegatedCgroup cgroup)
+            throws IOException {
         SandboxDirectory folder = SandboxDirectory.planned();
         CleanupProcess cleanupProcess =
                 CleanupProcess.of(folder.path()); // first, so that a kill from now on leaves nothing behind
@@ -31,11 +35,12 @@ record SandboxResources(
             folder.create();
             return new SandboxResources(
                     folder,
-                    inputs == null ? folder.inputs() : inputs,
+                    inputsOwner == null ? folder : inputsOwner,
                     new ProcessStarter(),
                     cleanupProcess,
                     new Watchdog(),
-                    priority);
+                    priority,
+                    cgroup);
         } catch (IOException e) {
             cleanupProcess.close();
             throw e;
@@ -43,18 +48,25 @@ record SandboxResources(
     }
 
     SandboxProcessFactory factory(LaunchPlan plan, SandboxProcessContext context, ProcessPriority its) {
-        return new SandboxProcessFactory(
-                plan,
-                starter,
-                cleanupProcess,
-                folder.path(),
-                context.granting(inputsPathInSandbox(plan.level()), "read"),
-                its);
+        return new SandboxProcessFactory(plan, this, context.granting(inputsPathInSandbox(plan.level()), "read"), its);
+    }
+
+    /** Returns the directory for job inputs. */
+    Path inputs() {
+        return inputsOwner.inputs();
+    }
+
+    /** Creates the files that sandbox processes need again, if another program has deleted them. */
+    void restoreFiles() throws IOException {
+        folder.restore();
+        if (!inputsOwner.equals(folder)) {
+            inputsOwner.restore();
+        }
     }
 
     /** Returns the path at which processes at the given level see the input directory. */
     Path inputsPathInSandbox(SandboxLevel level) {
-        return level.isolated() ? Path.of(BubblewrapArgs.INPUTS) : inputs;
+        return level.isolated() ? Path.of(BubblewrapArgs.INPUTS) : inputs();
     }
 
     /**
@@ -62,10 +74,14 @@ record SandboxResources(
      */
     @Override
     public void close() {
+        folder.forgetFiles();
         watchdog.closeChildren();
         starter.close();
         watchdog.close();
         cleanupProcess.close();
         folder.close();
+        if (cgroup != null) {
+            cgroup.removeUnused();
+        }
     }
 }

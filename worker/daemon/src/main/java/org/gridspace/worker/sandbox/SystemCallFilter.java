@@ -17,6 +17,9 @@ import org.gridspace.worker.sandbox.TaskNetwork.Reach;
  *       unnamed socket pairs, which the JDK's file channels create.
  *   <li>It denies new processes (threads are allowed), namespaces, mounts, tracing, keyrings, io_uring, bpf and memory
  *       files.
+ *   <li>It denies memory that the worker could not measure: shared anonymous mappings, larger pipes, pairs of
+ *       datagram sockets, and threads with file descriptors of their own.
+ *       A request for another size of a socket's send buffer, which is only a hint, has no effect.
  *   <li>If hosts are granted, TCP sockets over IPv4 and IPv6 may be created and connected, but may not bind or listen.
  *       UDP, raw sockets, other stream protocols (SCTP, MPTCP) and other families are denied.
  *   <li>In a private network of the sandbox process, TCP and UDP are unrestricted.
@@ -37,10 +40,12 @@ final class SystemCallFilter {
     private static final int FIRST_ARGUMENT_AT = 16;
     private static final int SECOND_ARGUMENT_AT = 24;
     private static final int THIRD_ARGUMENT_AT = 32;
+    private static final int FOURTH_ARGUMENT_AT = 40;
 
     private static final int ALLOW = 0x7fff0000;
     private static final int KILL = 0x80000000;
     private static final int NOT_PERMITTED = 0x00050001; // EPERM
+    private static final int IGNORE = 0x00050000; // reports success without running the call
     private static final int NOT_THERE = 0x00050026; // ENOSYS: the C library falls back to clone
 
     private static final int X32 = 0x40000000;
@@ -53,7 +58,14 @@ final class SystemCallFilter {
     private static final int ONLY_TYPE = ~(0x80000 | 0x800); // without SOCK_CLOEXEC and SOCK_NONBLOCK
     private static final int TCP = 6;
     private static final int UDP = 17;
+    private static final int SHARED_ANONYMOUS = 0x01 | 0x20; // MAP_SHARED | MAP_ANONYMOUS
+    private static final int SET_PIPE_SIZE = 1031; // F_SETPIPE_SZ
+    private static final int SOCKET_LEVEL = 1; // SOL_SOCKET
+    private static final int SEND_BUFFER = 7; // SO_SNDBUF
     private static final int CLONE_THREAD = 0x00010000;
+    private static final int CLONE_FILES = 0x00000400;
+    private static final int CLOSE_RANGE = 436;
+    private static final int CLOSE_RANGE_UNSHARE = 2;
     private static final int CLONE_NEW = 0x7e020080;
 
     /**
@@ -68,10 +80,14 @@ final class SystemCallFilter {
      * @param audit the kernel's AUDIT_ARCH number
      * @param cloning the system call number of clone
      * @param pairing the system call number of socketpair
+     * @param memory the system calls that can allocate memory outside the data limit
      * @param serving the system calls that are denied if hosts are granted: bind, listen, accept, accept4
      * @param refused the system calls that are denied
      */
-    record Processor(int audit, int cloning, int pairing, String serving, String refused) {}
+    record Processor(int audit, int cloning, int pairing, MemoryCalls memory, String serving, String refused) {}
+
+    /** The numbers of the system calls of these names. */
+    record MemoryCalls(int mmap, int fcntl, int setsockopt) {}
 
     /*
      * In order: socket (which must be the first), kill, ptrace, syslog, personality, pivot_root, chroot, acct, mount, umount2, swapon,
@@ -83,12 +99,12 @@ final class SystemCallFilter {
      */
     static final Map<String, Processor> PROCESSORS = Map.of(
             "amd64",
-            new Processor(0xc000003e, 56, 53, "49 50 43 288", """
+            new Processor(0xc000003e, 56, 53, new MemoryCalls(9, 72, 54), "49 50 43 288", """
                 41 62 101 103 135 155 161 163 165 166 167 168 169 170 171 175 176 179 248 249 250 272 279 278 298
                 300 303 304 308 310 311 312 313 319 246 320 321 322 323 237 238 29 68 64 240 294 254 253 57 58 134 154 172 173
                 """),
             "aarch64",
-            new Processor(0xc00000b7, 220, 199, "200 201 202 242", """
+            new Processor(0xc00000b7, 220, 199, new MemoryCalls(222, 25, 208), "200 201 202 242", """
                 198 129 117 116 92 41 51 89 40 39 224 225 142 161 162 105 106 60 217 218 219 97 239 75 241 262
                 264 265 268 270 271 272 273 279 104 294 280 281 282 235 237 194 186 190 180 26 27
                 """));
@@ -130,21 +146,51 @@ final class SystemCallFilter {
             refuse(program, number, NOT_PERMITTED);
         }
         refuse(program, CLONE3, NOT_THERE);
-        put(program, EQUAL, 0, 4, processor.pairing());
+        restrictMemory(program, processor.memory());
+        put(program, EQUAL, 0, 6, processor.pairing());
         put(program, LOAD, 0, 0, FIRST_ARGUMENT_AT);
-        put(program, EQUAL, 0, 1, UNIX_FAMILY);
+        put(program, EQUAL, 0, 3, UNIX_FAMILY);
+        put(program, LOAD, 0, 0, SECOND_ARGUMENT_AT);
+        put(program, ANY_BIT, 1, 0, DATAGRAM); // also matches SOCK_RAW, which means the same here
         put(program, RETURN, 0, 0, ALLOW);
         put(program, RETURN, 0, 0, NOT_PERMITTED);
         put(program, EQUAL, 1, 0, processor.cloning());
         put(program, RETURN, 0, 0, ALLOW);
         put(program, LOAD, 0, 0, FIRST_ARGUMENT_AT);
-        put(program, ANY_BIT, 0, 2, CLONE_THREAD);
-        put(program, ANY_BIT, 1, 0, CLONE_NEW);
+        put(program, AND, 0, 0, CLONE_THREAD | CLONE_FILES | CLONE_NEW);
+        put(program, EQUAL, 0, 1, CLONE_THREAD | CLONE_FILES);
         put(program, RETURN, 0, 0, ALLOW);
         put(program, RETURN, 0, 0, NOT_PERMITTED);
         byte[] bytes = new byte[program.position()];
         program.flip().get(bytes);
         return bytes;
+    }
+
+    /** Emits instructions that decide on four system calls. Other system calls continue after these instructions. */
+    private static void restrictMemory(ByteBuffer program, MemoryCalls calls) {
+        put(program, EQUAL, 0, 5, calls.mmap());
+        put(program, LOAD, 0, 0, FOURTH_ARGUMENT_AT);
+        put(program, AND, 0, 0, SHARED_ANONYMOUS);
+        refuse(program, SHARED_ANONYMOUS, NOT_PERMITTED);
+        put(program, RETURN, 0, 0, ALLOW);
+
+        put(program, EQUAL, 0, 4, calls.fcntl());
+        put(program, LOAD, 0, 0, SECOND_ARGUMENT_AT);
+        refuse(program, SET_PIPE_SIZE, NOT_PERMITTED);
+        put(program, RETURN, 0, 0, ALLOW);
+
+        put(program, EQUAL, 0, 6, calls.setsockopt());
+        put(program, LOAD, 0, 0, SECOND_ARGUMENT_AT);
+        put(program, EQUAL, 0, 3, SOCKET_LEVEL);
+        put(program, LOAD, 0, 0, THIRD_ARGUMENT_AT);
+        refuse(program, SEND_BUFFER, IGNORE);
+        put(program, RETURN, 0, 0, ALLOW);
+
+        put(program, EQUAL, 0, 4, CLOSE_RANGE);
+        put(program, LOAD, 0, 0, THIRD_ARGUMENT_AT);
+        put(program, ANY_BIT, 0, 1, CLOSE_RANGE_UNSHARE);
+        put(program, RETURN, 0, 0, NOT_PERMITTED);
+        put(program, RETURN, 0, 0, ALLOW);
     }
 
     /**

@@ -1,5 +1,7 @@
 package org.gridspace.worker.sandbox;
 
+import java.util.function.Consumer;
+
 /**
  * Runs one task at a time, either in a sandbox process ({@link SandboxProcess}) or on a thread of a program that runs its own
  * tasks. {@link #run} is called by one thread at a time; the other methods may be called by any thread.
@@ -12,6 +14,24 @@ public interface TaskRunner extends AutoCloseable {
      * @throws SandboxProcessDiedException if the runner terminated before the task finished
      */
     TaskReply run(byte[] task, TaskRequestHandler port) throws SandboxProcessDiedException, InterruptedException;
+
+    /**
+     * Runs the first tasks of a batch without a round trip for each. Returns when the running task is the last that
+     * will run: it may have printed, made a request, finished or become slow. The caller must then pass that task to
+     * {@link #run}, which continues it. A runner may also start no task at all.
+     *
+     * @param values receives the serialized value of each task before that one
+     */
+    default void runAhead(BatchRequest batch, Consumer<byte[]> values)
+            throws SandboxProcessDiedException, InterruptedException {}
+
+    /**
+     * Returns the run time of the tasks that have returned since the last call, in nanoseconds, or 0 if it is not
+     * measured. It excludes the time that the caller waited for a core, and is only a claim of the job's code.
+     */
+    default long takeReportedNanos() {
+        return 0;
+    }
 
     /** Returns the CPU time used so far, in nanoseconds. */
     long processorNanos();

@@ -14,15 +14,15 @@ import org.gridspace.common.DaemonThreads;
  * Kills sandbox processes that exceed their time limits. Thread-safe.
  *
  * <p>Callers read the reply from their process directly, which avoids a thread hand-off but cannot be interrupted. The
- * watchdog thread therefore checks all calls in progress every 10 ms, and kills the process of any call that has
+ * watchdog thread therefore checks all calls in progress every 20 ms, and kills the process of any call that has
  * exceeded its wall time or CPU time, or whose caller was interrupted. While there are no calls it sleeps, apart from
  * occasional checks of processes whose tasks may have left threads running. Work that may block on a process runs on a
  * second thread.
  */
 final class Watchdog implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Watchdog.class.getName());
-    private static final long TICK_NANOS = 10_000_000;
-    private static final int TICKS_BEFORE_IDLE = 100;
+    private static final long TICK_NANOS = 20_000_000;
+    private static final int TICKS_BEFORE_IDLE = 50;
 
     private final Set<SandboxProcess> children = ConcurrentHashMap.newKeySet();
     private final Thread thread = DaemonThreads.create("gridspace-sandbox-watch", this::watch);
@@ -55,7 +55,7 @@ final class Watchdog implements AutoCloseable {
         try {
             pulse.execute(work);
         } catch (RejectedExecutionException e) {
-            LOG.log(Level.TRACE, "Ping or measurement skipped: the watchdog is closed");
+            LOG.log(Level.TRACE, "Not checking a sandbox process, because monitoring has been stopped");
         }
     }
 

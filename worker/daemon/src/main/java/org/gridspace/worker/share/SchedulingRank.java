@@ -3,7 +3,8 @@ package org.gridspace.worker.share;
 import java.util.Comparator;
 
 /**
- * Ranks a job's claim to the next free slot. The lowest rank is served first. Immutable.
+ * The rank of a job among the jobs that compete for a worker's next free slot. The lowest rank is served first.
+ * Immutable.
  *
  * @param isOverdue whether the job's owner is new or has had no slot for a long time
  * @param isOwed whether the owner has contributed time that has not been repaid

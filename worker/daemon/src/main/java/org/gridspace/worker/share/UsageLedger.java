@@ -10,8 +10,9 @@ import org.gridspace.job.Owner;
 import org.gridspace.job.Share;
 
 /**
- * Records how much each owner has used one worker, and how much time each owner is owed. Durations are in milliseconds,
- * and timestamps are wall-clock times. Thread-safe.
+ * Records how much of one worker's time the jobs of each owner have used. Also records how much time the worker owes to
+ * owners whose workers have run tasks for this worker's owner. Durations are in milliseconds, and timestamps are
+ * wall-clock times. Thread-safe.
  */
 public final class UsageLedger {
     /** The maximum weight of an owner. */

@@ -1,9 +1,11 @@
 package org.gridspace.worker.hostile;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.ObjectOutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.code.TaskSerializer;
 import org.gridspace.worker.hostile.Attack.Aim;
 import org.gridspace.worker.hostile.Line.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ final class PlainGround implements AutoCloseable {
     private Line one(Catalogued attack) throws IOException, InterruptedException {
         victims.reset();
         Aim aim = attack.mark().aim();
-        ask(aim + " " + Base64.getEncoder().encodeToString(TaskSerializer.serialize(attack.at(victims.targets()))));
+        ask(aim + " " + Base64.getEncoder().encodeToString(serialized(attack.at(victims.targets()))));
         String begun = said.poll(START_MILLIS, TimeUnit.MILLISECONDS);
         String answer = said.poll(patience(aim), TimeUnit.MILLISECONDS);
         if (answer == null || answer.equals(ENDED) || ROUGH == attack.method().getDeclaringClass()) {
@@ -70,6 +71,14 @@ final class PlainGround implements AutoCloseable {
         boolean worked = PlainJvm.BEGUN.equals(begun)
                 && (victims.harm().isPresent() || worked(aim, answer == null ? "" : answer));
         return Line.of(NAME, attack, worked ? Outcome.THROUGH : Outcome.UNCLEAR, "", begun + ", " + answer);
+    }
+
+    private static byte[] serialized(Object attack) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new ObjectOutputStream(bytes)) {
+            out.writeObject(attack);
+        }
+        return bytes.toByteArray();
     }
 
     private static long patience(Aim aim) {

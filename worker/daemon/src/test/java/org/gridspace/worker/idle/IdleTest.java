@@ -11,8 +11,12 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IdleTest {
     private static final RunConditions IDLE =
@@ -85,12 +89,38 @@ class IdleTest {
         assertThat(inputs.lastMillis(NOW)).isEqualTo(NOW - 70_000);
 
         write("run/systemd/sessions/2", "TYPE=wayland\nCLASS=user\n");
-        says.put("loginctl", "no\n");
+        says.put("loginctl", "IdleHint=no\n");
         assertThat(inputs.lastMillis(NOW + 1_000)).isEqualTo(NOW + 1_000);
-        says.put("loginctl", "yes\n");
+        says.put("loginctl", "IdleHint=yes\n");
         assertThat(inputs.lastMillis(NOW + 5_000)).isEqualTo(NOW + 1_000);
         says.put("xprintidle", "250\n");
         assertThat(inputs.lastMillis(NOW + 9_000)).isEqualTo(NOW + 8_750);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LockedHint=yes, Active=yes, false",
+        "LockedHint=no, Active=no, false",
+        "LockedHint=no, Active=yes, true"
+    })
+    void lastMillis_desktopThatIsNeverIdle_isInUseOnlyWhileUnlockedAndInFront(
+            String locked, String active, boolean isUsed) throws IOException {
+        write("run/systemd/sessions/2", "TYPE=x11\nCLASS=user\n");
+        var inputs = new UserActivityProbe(root, command -> String.join("\n", "IdleHint=no", locked, active), false);
+        assertThat(inputs.lastMillis(NOW)).isEqualTo(isUsed ? NOW : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1799999000000000, false"})
+    void start_desktopInUse_saysWhetherItHasNeverReportedIdleness(long since, boolean isSilent) throws Exception {
+        write("proc/stat", "cpu  1000 0 0 0\n");
+        write("run/systemd/sessions/2", "TYPE=wayland\nCLASS=user\n");
+        var reason = new CompletableFuture<String>();
+        try (var monitor = new IdleMonitor(IDLE, root, command -> "IdleHint=no\nIdleSinceHint=" + since)) {
+            monitor.start(reason::complete);
+            assertThat(reason.get(1, TimeUnit.MINUTES)).contains("somebody is using");
+            assertThat(reason.get().contains("never reported")).isEqualTo(isSilent);
+        }
     }
 
     @Test

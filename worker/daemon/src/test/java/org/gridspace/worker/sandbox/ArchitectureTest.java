@@ -21,9 +21,14 @@ class ArchitectureTest extends ArchitectureRules {
                         "org.gridspace.task.heap",
                         "org.gridspace.graph",
                         "org.gridspace.travel",
+                        "org.gridspace.travel.allow",
+                        "org.gridspace.travel.batch",
+                        "org.gridspace.travel.value",
+                        "org.gridspace.code.stored",
                         "org.gridspace.weaving",
                         "org.gridspace.child",
                         "org.gridspace.child.grid",
+                        "org.gridspace.child.legacy",
                         "org.gridspace.child.protocol")
                 .check(product());
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.gridspace.policy.SandboxProfile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +57,27 @@ class InsideIT {
     @AfterAll
     static void close() {
         SANDBOXES.values().forEach(Sandbox::close);
+    }
+
+    @Test
+    void firstJob_getsTheProbeProcess_whichLooksLikeAnyOther() throws Exception {
+        Assumptions.assumeTrue(SandboxRule.hasBubblewrap(), "bubblewrap is not installed");
+        try (Sandbox sandbox = Sandbox.open(SandboxProfile.standard(), SandboxLevel.FULL, 2)) {
+            assertThat(Marked.javas(sandbox.cleanupProcess().mark())).hasSize(1);
+            assertThat(Marked.javas(sandbox.cleanupProcess().mark(1)))
+                    .as("the first process that was started")
+                    .hasSize(1);
+            try (SandboxProcess probed = sandbox.borrow();
+                    SandboxProcess other = sandbox.borrow()) {
+                assertThat(propertyNames(probed)).isEqualTo(propertyNames(other));
+            }
+        }
+    }
+
+    private static Object propertyNames(SandboxProcess process) throws Exception {
+        process.load(JAR.sha256(), JAR.bytes());
+        TaskReply reply = process.run(Invoke.task(InsideTasks.class, "propertyNames"));
+        return JobJar.deserialized(((TaskReply.Returned) reply).value());
     }
 
     @ParameterizedTest

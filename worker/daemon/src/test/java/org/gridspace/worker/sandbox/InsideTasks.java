@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import javax.naming.InitialContext;
 import javax.tools.ToolProvider;
@@ -185,5 +186,9 @@ public final class InsideTasks {
         } catch (IOException | SecurityException e) {
             return true;
         }
+    }
+
+    public static Object propertyNames() {
+        return new TreeSet<>(System.getProperties().stringPropertyNames()).toString();
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,14 @@ import org.junit.jupiter.api.io.TempDir;
 class SandboxDirectoryTest {
     @TempDir
     Path temporary;
+
+    private final FileSystemProbe real = new FileSystemProbe();
+    private final FileSystemProbe network = new FileSystemProbe() {
+        @Override
+        boolean isLocal(Path folder) {
+            return false;
+        }
+    };
 
     /**
      * The sweeping process determines the owner's start time itself, so the name must not depend on when that is done.
@@ -22,7 +31,7 @@ class SandboxDirectoryTest {
         Process other = new ProcessBuilder("sleep", "60").start();
         try {
             Path folder = folder(other.pid(), ticks(other.pid()));
-            SandboxDirectory.removeAbandoned(temporary);
+            SandboxDirectory.removeAbandoned(temporary, real);
             assertThat(folder).exists();
         } finally {
             other.destroyForcibly().waitFor();
@@ -35,7 +44,7 @@ class SandboxDirectoryTest {
         Path folder = folder(other.pid(), ticks(other.pid()));
         Files.writeString(folder.resolve("left"), "over");
         other.destroyForcibly().waitFor();
-        SandboxDirectory.removeAbandoned(temporary);
+        SandboxDirectory.removeAbandoned(temporary, real);
         assertThat(folder).doesNotExist();
     }
 
@@ -48,7 +57,7 @@ class SandboxDirectoryTest {
         String mark = "-Dgridspace.sandbox=" + folder.getFileName() + ":7:";
         Process left = new ProcessBuilder("/bin/sh", "-c", "sleep 60; :", "sh", mark).start();
         try {
-            SandboxDirectory.removeAbandoned(temporary);
+            SandboxDirectory.removeAbandoned(temporary, real);
             assertThat(left.waitFor(5, TimeUnit.SECONDS)).isTrue();
         } finally {
             left.destroyForcibly();
@@ -59,19 +68,53 @@ class SandboxDirectoryTest {
     void sweep_anotherProcessOfThatNumber_removesTheFolder() throws Exception {
         long self = ProcessHandle.current().pid();
         Path folder = folder(self, "1");
-        SandboxDirectory.removeAbandoned(temporary);
+        SandboxDirectory.removeAbandoned(temporary, real);
         assertThat(folder).doesNotExist();
     }
 
     @Test
-    void place_inAFolderThatOtherUsersCannotEnter_isAPublicOneIfChildrenAreOthers() throws Exception {
+    void choose_inAFolderThatOtherUsersCannotEnter_isAPublicOneIfChildrenAreOthers() throws Exception {
         Path inner = Files.createDirectory(temporary.resolve("inner"));
         Files.setPosixFilePermissions(inner, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwx------"));
-        assertThat(SandboxDirectory.place(inner, true)).isEqualTo(Path.of("/tmp"));
-        assertThat(SandboxDirectory.place(inner, false)).isEqualTo(inner);
+        assertThat(SandboxLocation.choose(inner, temporary.resolve("cache"), true, real))
+                .isEqualTo(Path.of("/tmp"));
+        assertThat(SandboxLocation.choose(inner, temporary.resolve("cache"), false, real))
+                .isEqualTo(inner);
         Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-x--x"));
-        assertThat(SandboxDirectory.place(inner, true)).isEqualTo(inner);
+        assertThat(SandboxLocation.choose(inner, temporary.resolve("cache"), true, real))
+                .isEqualTo(inner);
+    }
+
+    @Test
+    void choose_defaultTemporaryDirectory_isTheCacheIfThatCanBeCreated() throws Exception {
+        Path cache = temporary.resolve("home/.cache/gridspace");
+        assertThat(SandboxLocation.choose(Path.of("/tmp"), cache, false, real))
+                .isEqualTo(cache)
+                .isDirectory();
+        Path blocked = Files.createFile(temporary.resolve("file")).resolve("gridspace");
+        assertThat(SandboxLocation.choose(Path.of("/tmp"), blocked, false, real))
+                .isEqualTo(Path.of("/tmp"));
+    }
+
+    @Test
+    void restore_afterSomeOrAllFilesWereDeleted_createsThemAgainAndKeepsTheClaim() throws Exception {
+        try (SandboxDirectory folder = SandboxDirectory.planned()) {
+            folder.create();
+            Path hosts = Files.writeString(folder.path().resolve("hosts"), "names");
+            folder.rememberFiles(Files.createFile(temporary.resolve("child.jar")), () -> {});
+            Files.delete(hosts);
+            folder.restore();
+            assertThat(hosts).hasContent("names");
+
+            for (Path each : List.of(hosts, folder.inputs(), folder.path().resolve("lock"), folder.path())) {
+                Files.delete(each);
+            }
+            folder.restore();
+            SandboxDirectory.removeAbandoned(folder.path().getParent(), real);
+            assertThat(hosts).hasContent("names");
+            assertThat(folder.inputs()).isDirectory();
+        }
     }
 
     @Test
@@ -90,7 +133,7 @@ class SandboxDirectoryTest {
         try (SandboxDirectory folder = SandboxDirectory.planned()) {
             folder.create();
             Path elsewhere = Files.move(folder.path(), temporary.resolve("gridspace-sandbox-4194999-1-123"));
-            SandboxDirectory.removeAbandoned(temporary);
+            SandboxDirectory.removeAbandoned(temporary, real);
             assertThat(elsewhere).exists();
             Files.move(elsewhere, folder.path());
         }
@@ -101,8 +144,52 @@ class SandboxDirectoryTest {
         Path folder = folder(
                 ProcessHandle.current().pid(), ticks(ProcessHandle.current().pid()));
         Files.writeString(folder.resolve("lock"), "");
-        SandboxDirectory.removeAbandoned(temporary);
+        SandboxDirectory.removeAbandoned(temporary, real);
         assertThat(folder).doesNotExist();
+    }
+
+    /** The lock of a worker on another machine may be invisible here. */
+    @Test
+    void sweep_onANetworkFileSystem_leavesTheFolder() throws Exception {
+        Path folder = folder(4_194_999, "1");
+        Files.writeString(folder.resolve("lock"), "");
+        SandboxDirectory.removeAbandoned(temporary, network);
+        assertThat(folder).exists();
+    }
+
+    @Test
+    void choose_cacheOnANetworkFileSystem_isTheTemporaryDirectory() {
+        assertThat(SandboxLocation.choose(Path.of("/tmp"), temporary, false, network))
+                .isEqualTo(Path.of("/tmp"));
+    }
+
+    @Test
+    void choose_directoriesWithoutLocks_areSkipped() {
+        Path cache = temporary.resolve("cache");
+        Path standard = Path.of("/tmp");
+        assertThat(SandboxLocation.choose(standard, cache, false, withoutLocks(cache)))
+                .isEqualTo(standard);
+        assertThat(SandboxLocation.choose(temporary, cache, false, withoutLocks(temporary)))
+                .isEqualTo(cache);
+        assertThat(SandboxLocation.choose(standard, cache, false, withoutLocks(cache, standard)))
+                .isEqualTo(Path.of("/var/tmp"));
+    }
+
+    @Test
+    void probe_ofAnOrdinaryDirectory_acceptsItAndLeavesNoFile() {
+        assertThat(real.refusesLocks(temporary)).isFalse();
+        assertThat(real.isLocal(temporary)).isTrue();
+        assertThat(real.isLocal(Path.of("/proc"))).isFalse();
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    private static FileSystemProbe withoutLocks(Path... folders) {
+        return new FileSystemProbe() {
+            @Override
+            boolean refusesLocks(Path folder) {
+                return List.of(folders).contains(folder);
+            }
+        };
     }
 
     private Path folder(long pid, String start) throws IOException {

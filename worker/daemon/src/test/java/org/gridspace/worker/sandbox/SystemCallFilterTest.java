@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.stream.Stream;
 import org.gridspace.worker.sandbox.SystemCallFilter.Processor;
 import org.gridspace.worker.sandbox.TaskNetwork.Reach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,33 @@ class SystemCallFilterTest {
     void call_thatNoTaskNeeds_isRefusedWithNetwork(String call, int amd64, int aarch64) {
         assertThat(run("amd64", Reach.HOSTS, amd64)).as(call).isEqualTo(REFUSED);
         assertThat(run("aarch64", Reach.HOSTS, aarch64)).as(call).isEqualTo(REFUSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shared anonymous mapping, 9, 222, 0 0 3 0x21, 0x00050001",
+        "validated shared anonymous mapping, 9, 222, 0 0 3 0x4023, 0x00050001",
+        "private anonymous mapping, 9, 222, 0 0 3 0x22, 0x7fff0000",
+        "shared mapping of a file, 9, 222, 0 0 3 0x01, 0x7fff0000",
+        "shmget, 29, 194, 0, 0x00050001",
+        "larger pipe, 72, 25, 5 1031, 0x00050001",
+        "other fcntl, 72, 25, 5 4, 0x7fff0000",
+        "send buffer, 54, 208, 5 1 7, 0x00050000",
+        "receive buffer, 54, 208, 5 1 8, 0x7fff0000",
+        "TCP option 7, 54, 208, 5 6 7, 0x7fff0000",
+        "datagram pair, 53, 199, 1 0x80002, 0x00050001",
+        "stream pair, 53, 199, 1 0x80001, 0x7fff0000",
+        "thread with its own descriptors, 56, 220, 0x003d0b00, 0x00050001",
+        "close_range that unshares, 436, 436, 3 9 2, 0x00050001",
+        "close_range, 436, 436, 3 9 0, 0x7fff0000",
+    })
+    void call_thatAllocatesMemory_isAllowedOnlyIfTheWorkerCanMeasureIt(
+            String call, int amd64, int aarch64, String arguments, int answer) {
+        int[] values = Stream.of(arguments.split(" ")).mapToInt(Integer::decode).toArray();
+        for (Reach reach : Reach.values()) {
+            assertThat(run("amd64", reach, amd64, values)).as(call).isEqualTo(answer);
+            assertThat(run("aarch64", reach, aarch64, values)).as(call).isEqualTo(answer);
+        }
     }
 
     @ParameterizedTest

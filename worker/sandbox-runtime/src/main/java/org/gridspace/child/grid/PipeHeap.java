@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.child.protocol.RequestCategory;
 import org.gridspace.child.protocol.TaskRequestChannel;
+import org.gridspace.child.protocol.UntrustedDataException;
 import org.gridspace.common.Backoff;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.HeapFailure.Reason;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.HeapPort;
+import org.gridspace.travel.TaskDataKey;
+import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
@@ -21,9 +24,9 @@ import org.gridspace.wire.heap.HeapReplyTranslator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one task access to its shared objects, over the pipe to the worker. Threads wait in the space as long as the
- * limit on waiting requests allows. Any further thread releases the monitors that it has to release and then polls.
- * Thread-safe.
+ * Gives one task access to its shared objects, over the pipe to the worker. A waiting thread normally sends a blocking
+ * request to the space. If the task already has the maximum number of blocking requests pending, the thread instead
+ * releases the monitors that the request would have released, and then polls the space. Thread-safe.
  */
 final class PipeHeap implements HeapPort {
     private static final Backoff PAUSE_MILLIS = new Backoff(2, 50);
@@ -192,9 +195,19 @@ final class PipeHeap implements HeapPort {
     }
 
     @Override
+    public byte[] seal(HeapId heap, byte[] serialized, Object value) {
+        try {
+            boolean isOfJob = heap.high() == port.jobHigh() && heap.low() == port.jobLow();
+            return port.seal(serialized, value, isOfJob ? TaskDataKey.SHARED_OBJECT : TaskDataKey.NAMED_OBJECT, 0);
+        } catch (Exception | StackOverflowError e) { // Serialization runs the job's code, which may throw anything.
+            throw new IllegalArgumentException("cannot serialize a shared value: ".concat(String.valueOf(e)), e);
+        }
+    }
+
+    @Override
     public @Nullable Object read(byte[] bytes) {
         try {
-            return port.read(bytes);
+            return port.open(bytes, TaskDataKey.SHARED_OBJECT, 0);
         } catch (Exception
                 | StackOverflowError
                 | LinkageError e) { // Deserialization runs the job's code, which may throw anything.
@@ -207,6 +220,9 @@ final class PipeHeap implements HeapPort {
      * of the rest of the program as fits.
      */
     private static String reason(Throwable problem) {
+        if (problem instanceof UntrustedDataException) {
+            return "a shared value was refused: ".concat(String.valueOf(problem.getMessage()));
+        }
         if (problem instanceof ClassNotFoundException) {
             return "the task's code does not include the class "
                     .concat(String.valueOf(problem.getMessage()))

@@ -9,8 +9,8 @@ import org.gridspace.wire.Request;
 
 /**
  * A lock that the tasks of one job share through the space. The threads of this task queue locally and only the first
- * one waits in the space, so waiting threads can never use up the request limit and block the holder's unlock request.
- * Thread-safe.
+ * one waits in the space, so waiting threads can never use up the task's limit on pending requests and block the
+ * holder's unlock request. Thread-safe.
  */
 final class PipeLock implements JobLock {
     private final SpaceRequester requester;

@@ -4,15 +4,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.gridspace.child.protocol.TaskRequestChannel;
+import org.gridspace.child.protocol.UntrustedDataException;
 import org.gridspace.task.JobLock;
 import org.gridspace.task.Shared;
 import org.gridspace.task.SharedEntry;
+import org.gridspace.travel.TaskDataKey;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A value that the tasks of a job share, stored in an entry that the first update creates. An update takes the entry
- * and writes a new one in a single transaction, and other tasks wait for that transaction to end. The lock is needed
- * only to create the entry, so that it is never created twice. Thread-safe.
+ * and writes a new one in a single transaction, and other tasks wait for that transaction to end. A lock is used only
+ * while the entry is created, so that the entry is never created twice. Thread-safe.
  */
 final class PipeSharedValue<T> implements Shared<T> {
     private static final Duration FOREVER = Duration.ofMillis(Long.MAX_VALUE);
@@ -21,9 +24,16 @@ final class PipeSharedValue<T> implements Shared<T> {
     private final String name;
     private final JobLock creationLock;
     private final T initial;
+    private final boolean isSealed;
 
-    /** @param creationLock a lock that is used only for this value */
-    PipeSharedValue(PipeSpace space, String name, JobLock creationLock, T initial) {
+    /**
+     * Creates the handle of a value.
+     *
+     * @param creationLock a lock that is used only for this value
+     * @param isSealed whether the value is a library object. It is then stored as sealed bytes, because reading it from an entry would run the library's code on data from any worker.
+     */
+    PipeSharedValue(PipeSpace space, String name, JobLock creationLock, T initial, boolean isSealed) {
+        this.isSealed = isSealed;
         this.space = space;
         this.name = name;
         this.creationLock = creationLock;
@@ -50,7 +60,8 @@ final class PipeSharedValue<T> implements Shared<T> {
         try {
             T made = change(change, true);
             if (made == null) {
-                throw new IllegalStateException("the shared value is missing after an update");
+                throw new IllegalStateException(
+                        "the shared value was updated, but can no longer be found in the space");
             }
             return made;
         } finally {
@@ -72,7 +83,7 @@ final class PipeSharedValue<T> implements Shared<T> {
                 throw new NullPointerException("a shared value must not be null");
             }
             SharedEntry next = template();
-            next.value = after;
+            next.value = stored(after);
             transaction.commit(List.of(space.newEntry(next, Long.MAX_VALUE)));
             return after;
         }
@@ -85,6 +96,35 @@ final class PipeSharedValue<T> implements Shared<T> {
     @SuppressWarnings("unchecked") // The job's tasks agree on the type of the value.
     private T value(Optional<SharedEntry> found) {
         Object value = found.isEmpty() ? null : found.get().value;
-        return value == null ? initial : (T) value;
+        if (value == null || !isSealed) {
+            return value == null ? initial : (T) value;
+        }
+        try {
+            Object opened = space.open(value instanceof byte[] bytes ? bytes : new byte[0], purpose(), 0);
+            return opened == null ? initial : (T) opened;
+        } catch (UntrustedDataException e) {
+            throw PipeSpace.unreadable(purpose(), e);
+        }
+    }
+
+    private Object stored(Object value) {
+        if (!isSealed) {
+            return value;
+        }
+        byte[] serialized;
+        try {
+            serialized = port().write(value);
+        } catch (Exception e) { // Serialization runs the job's code, which may throw anything.
+            throw new IllegalArgumentException("cannot serialize the " + purpose() + ": " + e.getMessage(), e);
+        }
+        return space.seal(serialized, value, purpose(), 0);
+    }
+
+    private String purpose() {
+        return TaskDataKey.SHARED_VALUE_PREFIX + name;
+    }
+
+    private TaskRequestChannel port() {
+        return space.link().requester().port();
     }
 }

@@ -6,25 +6,26 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import net.jini.core.entry.Entry;
 import org.gridspace.child.protocol.TaskRequestChannel;
-import org.gridspace.job.LaterTaskEntry;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.child.protocol.UntrustedDataException;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.JobSpaceException;
 import org.gridspace.task.JobSpaceException.Happened;
 import org.gridspace.task.JobSpaceException.Reason;
 import org.gridspace.task.Subtask;
 import org.gridspace.task.SubtaskFailed;
-import org.gridspace.task.SubtaskResult;
+import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.task.heap.ReferencedSharedObjects;
+import org.gridspace.travel.TaskDataKey;
 import org.gridspace.vocabulary.MatchKind;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The handle with which a parent task waits for a subtask. The waiting thread takes the subtask back from the space and
- * runs it itself, unless a worker is running it. In that case the take blocks until the worker either loses the subtask
- * or atomically replaces it with its result. If neither the subtask nor a result exists, their leases have expired, and
- * the subtask also runs locally. A wait therefore ends as long as the running tasks end, and those depend only on their
- * own subtasks. Thread-safe.
+ * runs it itself, unless a worker is running it. If a worker is running it, the take blocks until that worker either
+ * loses the subtask's lease or atomically replaces the subtask with its result. If neither the subtask nor a result
+ * exists, their leases have expired, and the subtask also runs locally. A wait therefore always ends, provided that the
+ * running tasks end. These tasks in turn depend only on their own subtasks. Thread-safe.
  */
 final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     private static final Duration FOREVER = Duration.ofMillis(Long.MAX_VALUE);
@@ -75,19 +76,31 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     }
 
     private Entry template() {
-        return LaterTaskEntry.isSubtask(number)
-                ? LaterTaskEntry.subtask(space.jobId(), number)
-                : TaskEntry.subtask(space.jobId(), number);
+        QueuedTaskEntry template = QueuedTaskEntry.subtask(space.jobId(), number);
+        template.root = space.taskNumber();
+        return template;
     }
 
     private Outcome fromSpace() {
-        Optional<SubtaskResult> found = space.takeIfExists(SubtaskResult.template(space.jobId(), number), FOREVER);
+        Optional<SubtaskResultEntry> found =
+                space.takeIfExists(SubtaskResultEntry.template(space.jobId(), space.taskNumber(), number), FOREVER);
         return found.isPresent() ? read(found.get()) : runHere();
     }
 
-    private Outcome read(SubtaskResult result) {
+    /** Reads a result. If it comes from an untrusted worker and is refused, the subtask runs again in this thread. */
+    private Outcome read(SubtaskResultEntry result) {
         byte[] bytes = result.value;
-        Object value = bytes == null ? null : ReferencedSharedObjects.ofResult(() -> object(bytes));
+        TaskRequestChannel port = space.link().requester().port();
+        Object value;
+        try {
+            value = bytes == null
+                    ? null
+                    : ReferencedSharedObjects.ofResult(() -> port.open(bytes, TaskDataKey.SUBTASK_RESULT, number));
+        } catch (UntrustedDataException e) {
+            return runHere();
+        } catch (Exception e) { // Deserialization runs the job's code, which may throw anything.
+            throw unreadable(e);
+        }
         if (Boolean.TRUE.equals(result.returned)) {
             return new Outcome(value, null);
         }
@@ -99,17 +112,23 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
         try {
             return space.link().requester().port().read(bytes);
         } catch (Exception e) { // Deserialization runs the job's code, which may throw anything.
-            throw new JobSpaceException(
-                    Reason.UNREADABLE, Happened.NO, "cannot deserialize the result of a subtask: " + e, e);
+            throw unreadable(e);
         }
+    }
+
+    private static JobSpaceException unreadable(Exception e) {
+        return new JobSpaceException(
+                Reason.UNREADABLE, Happened.NO, "cannot deserialize the result of a subtask: " + e, e);
     }
 
     /** Runs the subtask in this thread. The subtask and its result are copied, as they would be on another worker. */
     private Outcome runHere() {
         try {
             TaskRequestChannel port = space.link().requester().port();
-            Object value = port.call((GridCallable<?>) StateSerializer.state(task));
-            Object copy = value == null ? null : object(new ReferencedSharedObjects().writing(() -> port.write(value)));
+            Object value = port.call((GridCallable<?>) CheckpointAndSubtaskSerializer.readSubtask(task, port));
+            Object copy = value == null
+                    ? null
+                    : object(new ReferencedSharedObjects().writing(() -> port.guardHooks(port.write(value), value)));
             Reference.reachabilityFence(value); // Keeps the value's shared objects alive until the copy refers to them.
             return new Outcome(copy, null);
         } catch (VirtualMachineError e) {

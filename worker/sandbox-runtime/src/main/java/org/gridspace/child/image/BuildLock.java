@@ -10,9 +10,9 @@ import org.gridspace.disk.ExclusiveFileLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uses a file lock to keep processes on this machine from building the same image at the same time. Many workers start
- * together on a new machine, and each build takes one core and half a gigabyte of memory for several seconds.
- * Stateless.
+ * Uses a file lock to keep processes on this machine from building the same {@link SandboxImage} at the same time. Many
+ * workers start together on a new machine, and each build takes one core and half a gigabyte of memory for several
+ * seconds. Stateless.
  */
 final class BuildLock {
     /** Maximum time to wait for the lock, because its holder may be suspended. */

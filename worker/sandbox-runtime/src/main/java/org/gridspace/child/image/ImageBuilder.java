@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.child.ChildMain;
-import org.gridspace.child.grid.ClassListTraining;
+import org.gridspace.child.grid.SandboxArchiveTraining;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
@@ -75,7 +75,7 @@ public final class ImageBuilder {
         try {
             Path image = Files.createDirectory(work.resolve("image"));
             writeJars(image, classes);
-            archive(jdk, image, work);
+            archive(jdk, image, work, classes);
             Files.writeString(image.resolve(STAMP), stamp(jdk, classes));
             publish(image, home, jdk, classes);
         } finally {
@@ -110,13 +110,14 @@ public final class ImageBuilder {
      * relative to the image directory, in which sandbox processes start, so it remains valid in a copy of the image as
      * long as the jars keep their modification times. If the JVM cannot create an archive, the image has none.
      */
-    private static void archive(Jdk jdk, Path image, Path work) {
+    private static void archive(Jdk jdk, Path image, Path work, SandboxRuntimeClasses classes) {
         try {
             List<String> names = new ArrayList<>(loaded(jdk, image, work, ChildMain.class, SecurityMode.NONE));
             if (SandboxImage.hasSecurityManager(jdk.feature())) {
                 names.addAll(loaded(jdk, image, work, ChildMain.class, SecurityMode.ALL));
             }
-            names.addAll(loaded(jdk, image, work, ClassListTraining.class, SecurityMode.NONE));
+            names.addAll(loaded(jdk, image, work, SandboxArchiveTraining.class, SecurityMode.NONE));
+            names.addAll(classes.codecClassNames()); // a task that uses the grid loads all of them
             Path own = jdk.home().resolve("lib/classlist");
             if (Files.exists(own)) {
                 names.addAll(Files.readAllLines(own));

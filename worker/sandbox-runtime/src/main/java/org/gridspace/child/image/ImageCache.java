@@ -6,14 +6,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.gridspace.disk.UserFolder;
 
-/** Builds runtime images on demand and keeps them in the user's cache directory for later runs. Stateless. */
+/**
+ * Builds runtime images ({@link SandboxImage}) on demand and keeps them in the user's cache directory for later runs.
+ * Stateless.
+ */
 final class ImageCache {
     private ImageCache() {}
 
     /** Returns the image for the given classes and Java installation, or empty if it cannot be stored. */
     static Optional<SandboxImage> image(Jdk jdk, SandboxRuntimeClasses classes, boolean worldReadable)
             throws IOException {
-        String key = jdk.build() + "-" + classes.fingerprint().substring(0, 16);
+        String key = jdk.build() + "-" + classes.fingerprint();
         Path home = directory(worldReadable).resolve(key.replaceAll("[^A-Za-z0-9.+-]", "_"));
         Optional<SandboxImage> image = SandboxImage.at(home, jdk, classes);
         if (image.isEmpty()) {

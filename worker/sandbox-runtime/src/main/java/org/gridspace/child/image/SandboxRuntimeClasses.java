@@ -6,14 +6,12 @@ import java.io.InputStream;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +20,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.child.ChildMain;
 import org.gridspace.codec.EntryCodec;
@@ -34,12 +34,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the classes that a sandbox process needs from this program's class path and packs them into two jars. One
- * contains the runtime. The other contains the codec, which tasks need to communicate with the grid; it has fewer
- * permissions and is loaded on demand. No other Gridspace classes are available in a sandbox process. Immutable.
+ * contains the runtime. The other contains the codec, which tasks need to communicate with the grid; the codec has
+ * fewer permissions than the runtime and is loaded on demand. No other Gridspace classes are available in a sandbox
+ * process. Immutable.
  */
 final class SandboxRuntimeClasses {
-    private static final List<String> RUNTIME =
-            List.of("org/gridspace/child/", "org/gridspace/graph/", "org/gridspace/travel/");
+    private static final List<String> RUNTIME = List.of(
+            "org/gridspace/child/", "org/gridspace/code/stored/", "org/gridspace/graph/", "org/gridspace/travel/");
     private static final String EXCLUDED_PACKAGE = "org/gridspace/child/image/";
     private static final String GRID_PACKAGE = "org/gridspace/child/grid/";
     private static final String SHADED_ASM_PACKAGE = "org/gridspace/shaded/asm/";
@@ -63,9 +64,8 @@ final class SandboxRuntimeClasses {
     private static final List<String> ENTRIES = List.of(
             "net/jini/core/entry/Entry",
             "net/jini/core/entry/UnusableEntryException",
-            "org/gridspace/job/LaterTaskEntry",
-            "org/gridspace/job/SandboxDemand",
-            "org/gridspace/job/TaskEntry");
+            "org/gridspace/job/QueuedTaskEntry",
+            "org/gridspace/job/SandboxDemand");
     /** The only Kryo classes that the codec uses; see docs/internals/encoding.md. */
     private static final List<String> KRYO = List.of(
             "KryoException",
@@ -80,12 +80,23 @@ final class SandboxRuntimeClasses {
 
     private static final String SUFFIX = ".class";
     /** The version of the image layout. Change it whenever images are built differently. */
-    private static final String LAYOUT = "5\n";
+    private static final int LAYOUT = 7;
 
-    private final SortedMap<String, byte[]> runtime = new TreeMap<>();
-    private final SortedMap<String, byte[]> codec = new TreeMap<>();
+    /** An odd number, so that multiplying by it loses no bit of a hash. */
+    private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+
+    private final SortedMap<String, ClassFile> runtime = new TreeMap<>();
+    private final SortedMap<String, ClassFile> codec = new TreeMap<>();
 
     private SandboxRuntimeClasses() {}
+
+    /**
+     * A class file in a jar or directory. Its content is read only to build an image; a jar lists size and checksum.
+     *
+     * @param place the jar or directory
+     * @param checksum the CRC-32 of the content
+     */
+    private record ClassFile(Path place, long size, long checksum) {}
 
     /** Collects the classes from this program's class path. */
     static SandboxRuntimeClasses collect() throws IOException {
@@ -96,45 +107,47 @@ final class SandboxRuntimeClasses {
                 List.of(ChildMain.class, GridCallable.class, PackedEntry.class, EntryCodec.class, TaskEnvelope.class)) {
             places.add(codeOf(member));
         }
-        for (Path place : places) {
-            classes.collect(place);
+        List<String> single = new ArrayList<>(ENTRIES);
+        String kryo = KRYO_PACKAGES.get(resource(KRYO_PACKAGES.get(0) + KRYO.get(0)) == null ? 1 : 0);
+        for (String name : KRYO) {
+            single.add(kryo + name);
         }
-        for (String name : ENTRIES) {
-            classes.codec.put(name + SUFFIX, bytes(name + SUFFIX));
+        Set<Path> others = new LinkedHashSet<>();
+        for (String name : single) {
+            others.add(placeOf(name));
         }
-        boolean isShaded = resource(SHADED_ASM_PACKAGE + ASM.get(0) + SUFFIX) != null;
-        for (String name : isShaded ? List.<String>of() : ASM) {
-            try (FileSystem jar = FileSystems.newFileSystem(jarOf(ASM_PACKAGE + name + SUFFIX))) {
-                collect(jar.getPath("/"), ASM_PACKAGE, classes.codec);
+        if (resource(SHADED_ASM_PACKAGE + ASM.get(0)) == null) {
+            for (String name : ASM) {
+                classes.collect(placeOf(ASM_PACKAGE + name), List.of(), List.of(ASM_PACKAGE));
             }
         }
-        String home = KRYO_PACKAGES.get(resource(KRYO_PACKAGES.get(0) + KRYO.get(0) + SUFFIX) == null ? 1 : 0);
-        for (String name : KRYO) {
-            classes.codec.put(home + name + SUFFIX, bytes(home + name + SUFFIX));
+        for (Path place : places) {
+            classes.collect(place, RUNTIME, CODEC);
+        }
+        single.replaceAll(name -> name + SUFFIX);
+        for (Path place : others) {
+            classes.collect(place, List.of(), single);
         }
         return classes;
     }
 
-    private static @Nullable InputStream resource(String name) {
-        return SandboxRuntimeClasses.class.getClassLoader().getResourceAsStream(name);
+    private static @Nullable URL resource(String className) {
+        return SandboxRuntimeClasses.class.getClassLoader().getResource(className + SUFFIX);
     }
 
-    private static byte[] bytes(String name) throws IOException {
-        try (InputStream in = resource(name)) {
-            if (in == null) {
-                throw new IOException(name + " is not on the class path");
-            }
-            return in.readAllBytes();
-        }
-    }
-
-    private static Path jarOf(String name) throws IOException {
-        URL file = SandboxRuntimeClasses.class.getClassLoader().getResource(name);
-        if (file == null || !(file.openConnection() instanceof JarURLConnection connection)) {
-            throw new IOException(name + " is not in any jar on the class path");
+    /** Returns the jar or directory that contains a class, without loading the class. */
+    private static Path placeOf(String className) throws IOException {
+        URL file = resource(className);
+        if (file == null) {
+            throw new IOException(className + " is not on the class path");
         }
         try {
-            return Path.of(connection.getJarFileURL().toURI());
+            if (file.openConnection() instanceof JarURLConnection connection) {
+                return Path.of(connection.getJarFileURL().toURI());
+            }
+            return Path.of(file.toURI())
+                    .resolve("../".repeat(className.split("/").length))
+                    .normalize();
         } catch (URISyntaxException e) {
             throw new IOException(e);
         }
@@ -154,60 +167,65 @@ final class SandboxRuntimeClasses {
         }
     }
 
-    private void collect(Path code) throws IOException {
-        if (Files.isDirectory(code)) {
-            collectBeneath(code);
-        } else {
-            try (FileSystem jar = FileSystems.newFileSystem(code)) {
-                collectBeneath(jar.getPath("/"));
+    /** Adds the classes of a jar or directory whose paths start with one of the prefixes for each of the two jars. */
+    private void collect(Path place, List<String> forRuntime, List<String> forCodec) throws IOException {
+        if (Files.isDirectory(place)) {
+            try (Stream<Path> files = Files.walk(place)) {
+                for (Path file : files.toList()) {
+                    String name = Os.relativeName(place, file);
+                    Map<String, ClassFile> jar = jarFor(name, forRuntime, forCodec);
+                    if (jar != null) {
+                        var checksum = new CRC32();
+                        checksum.update(Files.readAllBytes(file));
+                        jar.put(name, new ClassFile(place, Files.size(file), checksum.getValue()));
+                    }
+                }
             }
-        }
-    }
-
-    private void collectBeneath(Path root) throws IOException {
-        for (String folder : RUNTIME) {
-            collect(root, folder, runtime);
-        }
-        for (String folder : CODEC) {
-            collect(root, folder, codec);
-        }
-        runtime.keySet().removeIf(name -> name.startsWith(GRID_PACKAGE) || name.startsWith(EXCLUDED_PACKAGE));
-    }
-
-    private static void collect(Path root, String folder, SortedMap<String, byte[]> classes) throws IOException {
-        Path start = root.resolve(folder);
-        if (!Files.isDirectory(start)) {
             return;
         }
-        try (Stream<Path> files = Files.walk(start)) {
-            for (Path file : files.filter(f -> f.toString().endsWith(SUFFIX)).toList()) {
-                String name = Os.relativeName(root, file);
-                if (!name.endsWith("package-info.class")) {
-                    classes.put(name, Files.readAllBytes(file));
+        try (ZipFile zip = new ZipFile(place.toFile())) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                Map<String, ClassFile> jar = jarFor(entry.getName(), forRuntime, forCodec);
+                if (jar != null) {
+                    jar.put(entry.getName(), new ClassFile(place, entry.getSize(), entry.getCrc()));
                 }
             }
         }
+    }
+
+    private @Nullable Map<String, ClassFile> jarFor(String name, List<String> forRuntime, List<String> forCodec) {
+        if (!name.endsWith(SUFFIX) || name.endsWith("package-info.class") || name.startsWith(EXCLUDED_PACKAGE)) {
+            return null;
+        }
+        if (startsWithAny(name, forCodec)) {
+            return codec;
+        }
+        return startsWithAny(name, forRuntime) ? runtime : null;
+    }
+
+    private static boolean startsWithAny(String name, List<String> prefixes) {
+        for (int i = 0; i < prefixes.size(); i++) {
+            if (name.startsWith(prefixes.get(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
-     * Returns a hash of the classes and the image layout version, which does not depend on how the classes were
+     * Returns a hash of the names, sizes and checksums of the classes and of the image layout version, which does not depend on how the classes were
      * packaged.
      */
     String fingerprint() {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(LAYOUT.getBytes(StandardCharsets.UTF_8));
-            for (SortedMap<String, byte[]> classes : List.of(runtime, codec)) {
-                for (Map.Entry<String, byte[]> entry : classes.entrySet()) {
-                    digest.update(
-                            (entry.getKey() + "\n" + entry.getValue().length + "\n").getBytes(StandardCharsets.UTF_8));
-                    digest.update(entry.getValue());
-                }
+        long hash = LAYOUT;
+        for (SortedMap<String, ClassFile> classes : List.of(runtime, codec)) {
+            for (Map.Entry<String, ClassFile> entry : classes.entrySet()) {
+                hash = (hash + entry.getKey().hashCode()) * MULTIPLIER;
+                hash = (hash + entry.getValue().size()) * MULTIPLIER;
+                hash = (hash + entry.getValue().checksum()) * MULTIPLIER;
             }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available, although every JDK must provide it", e);
         }
+        return HexFormat.of().toHexDigits(hash);
     }
 
     /** Returns the runtime jar. */
@@ -220,17 +238,44 @@ final class SandboxRuntimeClasses {
         return jar(codec);
     }
 
-    private static byte[] jar(SortedMap<String, byte[]> classes) throws IOException {
+    /** Returns the names of the classes in the codec jar, with slashes as separators. */
+    List<String> codecClassNames() {
+        return codec.keySet().stream()
+                .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+                .toList();
+    }
+
+    private static byte[] jar(SortedMap<String, ClassFile> classes) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Map<Path, ZipFile> sources = new HashMap<>();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            for (Map.Entry<String, byte[]> entry : classes.entrySet()) {
+            for (Map.Entry<String, ClassFile> entry : classes.entrySet()) {
                 ZipEntry header = new ZipEntry(entry.getKey());
                 header.setTime(0);
                 zip.putNextEntry(header);
-                zip.write(entry.getValue());
+                zip.write(read(entry.getValue().place(), entry.getKey(), sources));
                 zip.closeEntry();
+            }
+        } finally {
+            for (ZipFile source : sources.values()) {
+                source.close();
             }
         }
         return bytes.toByteArray();
+    }
+
+    /** @param opened the jars that are open, to which this method adds */
+    private static byte[] read(Path place, String name, Map<Path, ZipFile> opened) throws IOException {
+        if (Files.isDirectory(place)) {
+            return Files.readAllBytes(place.resolve(name));
+        }
+        ZipFile jar = opened.get(place);
+        if (jar == null) {
+            jar = new ZipFile(place.toFile());
+            opened.put(place, jar);
+        }
+        try (InputStream in = jar.getInputStream(jar.getEntry(name))) {
+            return in.readAllBytes();
+        }
     }
 }

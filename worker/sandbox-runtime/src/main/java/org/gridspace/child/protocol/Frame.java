@@ -29,7 +29,7 @@ public final class Frame {
         try {
             return body.getInt();
         } catch (BufferUnderflowException e) {
-            throw new BadFrameException("a frame is too short for its fields");
+            throw new BadFrameException("a message between worker and sandbox process is too short for its fields");
         }
     }
 
@@ -38,7 +38,7 @@ public final class Frame {
         try {
             return body.getLong();
         } catch (BufferUnderflowException e) {
-            throw new BadFrameException("a frame is too short for its fields");
+            throw new BadFrameException("a message between worker and sandbox process is too short for its fields");
         }
     }
 
@@ -49,8 +49,8 @@ public final class Frame {
             return null;
         }
         if (length < 0 || length > body.remaining()) {
-            throw new BadFrameException(
-                    "a frame declares a field of " + length + " bytes but has only " + body.remaining() + " left");
+            throw new BadFrameException("a message between worker and sandbox process declares a field of " + length
+                    + " bytes but has only " + body.remaining() + " left");
         }
         byte[] bytes = new byte[length];
         body.get(bytes);
@@ -67,13 +67,16 @@ public final class Frame {
     public String text() throws BadFrameException {
         String text = textOrNull();
         if (text == null) {
-            throw new BadFrameException("a frame is missing a required string");
+            throw new BadFrameException("a message between worker and sandbox process is missing a required string");
         }
         return text;
     }
 
-    /** Reads all remaining bytes. */
+    /** Reads all remaining bytes. The whole body is returned without copying it. */
     public byte[] rest() {
+        if (body.position() == 0) {
+            return body.position(body.limit()).array();
+        }
         byte[] bytes = new byte[body.remaining()];
         body.get(bytes);
         return bytes;
@@ -90,7 +93,8 @@ public final class Frame {
     /** Checks that all bytes have been read. */
     public void end() throws BadFrameException {
         if (body.hasRemaining()) {
-            throw new BadFrameException("a frame has " + body.remaining() + " unexpected trailing bytes");
+            throw new BadFrameException("a message between worker and sandbox process has " + body.remaining()
+                    + " unexpected trailing bytes");
         }
     }
 }

@@ -2,12 +2,13 @@ package org.gridspace.child.protocol;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads frames from the pipe between a worker and its sandbox process. A frame consists of a four-byte big-endian
- * length (of the rest of the frame), a one-byte type and the body. Memory is allocated as bytes arrive, not according
- * to the declared length. Confined to one thread.
+ * length (of the rest of the frame), a one-byte type and the body. For a frame that is larger than one part of a
+ * streamed result, memory is allocated as bytes arrive, not according to the declared length. Confined to one thread.
  */
 public final class FrameInput {
     private final InputStream in;
@@ -42,11 +43,20 @@ public final class FrameInput {
         if (type == null) {
             throw new BadFrameException("a frame of unknown type " + number + " was received");
         }
-        byte[] body = in.readNBytes(length - 1);
-        if (body.length < length - 1) {
+        return new Frame(type, readBody(length - 1));
+    }
+
+    private byte[] readBody(int length) throws IOException {
+        byte[] body = new byte[Math.min(length, SandboxProcessSettings.RESULT_PART_BYTES)];
+        int read = in.readNBytes(body, 0, body.length);
+        while (read == body.length && read < length) {
+            body = Arrays.copyOf(body, (int) Math.min(length, 4L * read));
+            read += in.readNBytes(body, read, body.length - read);
+        }
+        if (read < length) {
             throw new BadFrameException("a frame is truncated");
         }
-        return new Frame(type, body);
+        return body;
     }
 
     private int readByte() throws IOException {

@@ -7,11 +7,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds frames for the pipe between a worker and its sandbox process, and writes each frame with a single call.
+ * Builds frames for the pipe between a worker and its sandbox process, and writes each frame as a whole.
  * Confined to one thread. Several threads can each use their own instance on the same stream without interleaving their
  * frames.
  */
 public final class FrameOutput {
+    /** Up to this size, copying an array costs less than a second write. */
+    private static final int MAX_COPIED_BYTES = 16 << 10;
+
     private static final int HEADER = 5;
     private static final int MAX_RETAINED_BUFFER = 1 << 16;
 
@@ -29,6 +32,21 @@ public final class FrameOutput {
         length = HEADER;
         buffer[4] = (byte) type.ordinal();
         return this;
+    }
+
+    /** Returns the type of the frame that is being built. */
+    public @Nullable FrameType type() {
+        return FrameType.fromOrdinal(buffer[4]);
+    }
+
+    /** Changes the type of the frame that is being built. */
+    public void setType(FrameType type) {
+        buffer[4] = (byte) type.ordinal();
+    }
+
+    /** Returns the size of the fields that have been appended, in bytes. */
+    public int bodyBytes() {
+        return length - HEADER;
     }
 
     /** Appends a 32-bit integer. */
@@ -79,6 +97,20 @@ public final class FrameOutput {
         }
         if (buffer.length > MAX_RETAINED_BUFFER) {
             buffer = new byte[512];
+        }
+    }
+
+    /** Writes and flushes the frame, with the start of an array as its last field. A large array is not copied. */
+    public void send(byte[] rest, int count) throws IOException {
+        if (count <= MAX_COPIED_BYTES) {
+            rest(rest, count).send();
+            return;
+        }
+        putNumber(0, Math.addExact(length - 4, count));
+        synchronized (out) {
+            out.write(buffer, 0, length);
+            out.write(rest, 0, count);
+            out.flush();
         }
     }
 

@@ -17,7 +17,7 @@ public enum FrameType {
     EXAMINE,
     /**
      * To the sandbox process, once: load a job. Contains the jar's SHA-256 in hexadecimal, the number of class path
-     * entries, each entry as a string, and the bytes of the jar. Classes in the jar take precedence over those on the
+     * entries, each entry as a string, the keys for task data or null, and the bytes of the jar. Classes in the jar take precedence over those on the
      * class path.
      */
     LOAD,
@@ -40,7 +40,10 @@ public enum FrameType {
     LOADED,
     /** To the worker: the jar was rejected. Contains the reason. */
     REFUSED,
-    /** To the worker: the task's result, in the same serialization format as the task. */
+    /**
+     * To the worker: the task has returned. Contains its run time in nanoseconds, and its result in the same
+     * serialization format as the task.
+     */
     RETURNED,
     /**
      * To the worker: the task threw an exception. Contains the class name, the message (nullable), the stack trace and
@@ -66,20 +69,37 @@ public enum FrameType {
     LIMIT,
     /**
      * To the worker, from a running task with access to the grid: submit a subtask for any worker with a free slot.
-     * Contains a request number, as for {@link #ASK}, and the Java-serialized subtask. The reply is {@code Written},
+     * Contains a request number, as for {@link #ASK}, and the serialized subtask. The reply is {@code Written},
      * with the subtask's number as the entry ID.
      */
     SUBMIT,
+    /** To the sandbox process: forget the worker's probe tasks, so that a job can be loaded. Empty. */
+    UNLOAD,
+    /** To the worker: the reply to {@link #UNLOAD}. Empty. */
+    UNLOADED,
     /**
-     * To the worker, while a result is being written: the next {@link SandboxProcessSettings#RESULT_PART_BYTES} bytes of the result. The
-     * remainder is sent in {@link #RETURNED}.
+     * To the worker, while a result is being written: the next bytes of the result, at most
+     * {@link SandboxProcessSettings#RESULT_PART_BYTES}. A short remainder is sent in {@link #RETURNED}.
      */
     PART,
     /**
      * To the worker, while a task runs. Contains the number of output bytes dropped so far, as a 64-bit integer, and
      * the output since the previous frame of this type.
      */
-    PRINTED;
+    PRINTED,
+    /**
+     * To the sandbox process: run tasks with consecutive numbers back to back. Starts like {@link #RUN}. In
+     * place of the single task, it contains the number of tasks, the maximum size of a result, the total size of results
+     * and the time in nanoseconds after which no further task starts, and each task as a byte array. The last task that
+     * runs is answered like a {@link #RUN}, and each task before it with {@link #NEXT}.
+     */
+    RUN_BATCH,
+    /**
+     * To the worker: like {@link #RETURNED} for a task of a {@link #RUN_BATCH}, when the next task has started. It
+     * may follow only a frame that ended a task or a request. After any other frame, even a {@link #PONG}, the running
+     * task is the last.
+     */
+    NEXT;
 
     private static final FrameType[] ALL = values();
 

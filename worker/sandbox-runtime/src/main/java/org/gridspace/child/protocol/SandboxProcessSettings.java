@@ -24,7 +24,12 @@ public record SandboxProcessSettings(
     public static final int MAX_JAR = 32 << 20;
     /** Maximum size of a serialized task, in bytes. */
     public static final int MAX_TASK = 16 << 20;
-    /** A result of at least this many bytes is sent in parts of this size. */
+    /**
+     * The size from which a result is large. The sandbox process sends a large result in parts, which neither process
+     * has to copy, and the worker may write it to a file instead of sending it through the space.
+     */
+    public static final int LARGE_RESULT_BYTES = 128 << 10;
+    /** Maximum size of one part of a large result, in bytes. */
     public static final int RESULT_PART_BYTES = 1 << 20;
     /** Maximum number of bytes of task output in one frame. */
     public static final int MAX_OUTPUT_FRAME_BYTES = 8_192;
@@ -135,10 +140,11 @@ public record SandboxProcessSettings(
         int guard = frame.number();
         int count = frame.number();
         if (guard < 0 || guard >= SecurityMode.values().length) {
-            throw new BadFrameException("the settings have an unknown security manager mode");
+            throw new BadFrameException("the settings of the sandbox process have an unknown security manager mode");
         }
         if (count < 0 || count > MAX_PERMISSIONS) {
-            throw new BadFrameException("the settings have an invalid number of permissions: " + count);
+            throw new BadFrameException(
+                    "the settings of the sandbox process have an invalid number of permissions: " + count);
         }
         List<PermissionSpec> permissions = new ArrayList<>();
         for (int i = 0; i < count; i++) {

@@ -1,7 +1,9 @@
 package org.gridspace.child.protocol;
 
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.gridspace.task.heap.HeapObject;
+import org.gridspace.travel.value.PerProcessValueCache;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,11 @@ public interface TaskRequestChannel {
     /** Returns the task's number within its job. */
     int task();
 
+    /** Returns whether the task's result is compared with the results of other workers. */
+    default boolean hasQuorum() {
+        return false;
+    }
+
     /** Returns a positive request number that has not been used before in this process. */
     long number();
 
@@ -50,7 +57,7 @@ public interface TaskRequestChannel {
     /**
      * Submits a subtask for other workers to run, in the same way as {@link #sendRequest} sends a request.
      *
-     * @param task the subtask, in Java serialization format
+     * @param task the serialized subtask
      * @return false if the task has finished and nothing was sent
      * @throws InterruptedException in the same case as {@link #sendRequest}
      */
@@ -83,4 +90,39 @@ public interface TaskRequestChannel {
      * @throws InterruptedException if the thread was interrupted; the request remains pending
      */
     byte @Nullable [] await(long number) throws InterruptedException;
+
+    /** Returns whether the class belongs to a library whose code must not run on data from untrusted workers. */
+    default boolean isGuardedLibrary(Class<?> type) {
+        return false;
+    }
+
+    /**
+     * Prepares a serialized value for other processes of the job. The value is authenticated if the job trusts this worker, and otherwise put into a form that is accepted from untrusted workers.
+     *
+     * @param purpose what the data is; the reader must give the same purpose and number
+     */
+    default byte[] seal(byte[] serialized, Object value, String purpose, long number) throws Exception {
+        return serialized;
+    }
+
+    /**
+     * Prepares a serialized value for a reader that trusts it, such as {@link #read}. The bytes are unchanged, unless the value contains objects that arrived without their deserialization methods, which must not run in that reader either.
+     */
+    default byte[] guardHooks(byte[] serialized, Object value) throws IOException {
+        return serialized;
+    }
+
+    /**
+     * Deserializes data from another process of the job.
+     *
+     * @throws UntrustedDataException if the data is not authenticated, and the reader for untrusted data rejects it
+     */
+    default @Nullable Object open(byte[] bytes, String purpose, long number) throws Exception {
+        return read(bytes);
+    }
+
+    /** Returns the broadcast and per-process values that this process keeps for the task's job. */
+    default PerProcessValueCache processValues() {
+        throw new IllegalStateException("this process keeps no values between tasks");
+    }
 }

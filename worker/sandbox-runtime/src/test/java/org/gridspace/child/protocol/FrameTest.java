@@ -109,4 +109,16 @@ class FrameTest {
         assertThat(SandboxProcessSettings.read(input(bytes.toByteArray()).next(1_000)))
                 .isEqualTo(settings);
     }
+
+    @Test
+    void send_arrayAsTheLastField_followsTheOtherFields() throws Exception {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        new FrameOutput(bytes).begin(FrameType.PART).number(7).send(new byte[] {3, 4, 5}, 2);
+        FrameInput in = input(bytes.toByteArray());
+
+        Frame frame = in.next(100);
+        assertThat(frame.number()).isEqualTo(7);
+        assertThat(frame.rest()).containsExactly(3, 4);
+        assertThat(in.next(100)).isNull();
+    }
 }

@@ -4,8 +4,9 @@ import java.util.function.LongFunction;
 import org.gridspace.wire.Operation;
 
 /**
- * An input to a space's state machine. Times are durations in milliseconds of space time; {@link Long#MAX_VALUE} means
- * forever, and sums never overflow. The engine takes ownership of the byte arrays in a command.
+ * An input to a space's state machine. Times are durations in milliseconds on the space's clock ({@link SpaceTime});
+ * {@link Long#MAX_VALUE} means forever, and sums never overflow. The engine takes ownership of the byte arrays in a
+ * command.
  */
 public sealed interface Command permits ServiceCommand, IdempotentCommand, Command.OfSession {
     /** Returns the number of the session that issued the command, or 0 if the service itself issued it. */

@@ -6,8 +6,9 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the side effects of a command: completed requests, events and external actions. The order of the calls is
- * the same on every replica. Called on the engine's thread.
+ * Receives the side effects of a command: the outcomes of requests that were blocked, events for listeners, and the
+ * calls to make to remote transaction managers and participants. The methods of this interface are called in the same
+ * order on every replica. Called on the engine's thread.
  */
 @FunctionalInterface
 public interface Completions {

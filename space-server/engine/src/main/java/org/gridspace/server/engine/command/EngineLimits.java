@@ -64,7 +64,7 @@ public record EngineLimits(
     private static void requirePositive(long... limits) {
         for (long limit : limits) {
             if (limit < 1) {
-                throw new IllegalArgumentException("engine limits must be positive");
+                throw new IllegalArgumentException("every limit of a space's engine must be at least 1");
             }
         }
     }

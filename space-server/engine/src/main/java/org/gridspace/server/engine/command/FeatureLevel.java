@@ -3,16 +3,17 @@ package org.gridspace.server.engine.command;
 /**
  * The feature levels of a space, which let replicas of different releases behave identically. All replicas apply the
  * same commands, so the outcome of a command may change only at a log position that they all share: a
- * {@link ServiceCommand.RaiseLevel} command. Until then, the engine behaves like the release that introduced the
- * current level. Each release supports all levels up to its own, so that it can open any stored space.
+ * {@link ServiceCommand.RaiseLevel} command. Until that command is applied, the engine behaves like the release that
+ * introduced the current level. Each release supports all levels up to its own, so that it can open any stored space.
  *
  * <ol>
  *   <li>The behavior of the first release. Every space starts at this level.
  *   <li>A session's unacknowledged takes are held while no client is attached to it. Registrations outlive sessions
  *       that end without being closed. Templates can match all versions of a class. Heaps of shared objects are
  *       supported.
- *   <li>Heap steps identify their reference holder, and heaps are garbage collected. All replicas have the same write
- *       and take counters. The log stores requests as their wire messages.
+ *   <li>Requests to a heap identify the process that holds references to its objects, and heaps are garbage collected.
+ *       All replicas have the same write and take counters. The log stores requests as their wire messages.
+ *   <li>Templates can exclude job entries.
  * </ol>
  */
 public final class FeatureLevel {
@@ -24,8 +25,11 @@ public final class FeatureLevel {
     /** The oldest level that this release supports. This is always the first level. */
     public static final int OLDEST = FIRST;
 
+    /** The first level at which templates can exclude job entries, and at which all hosts know the role lender. */
+    public static final int JOB_PROTECTION = 4;
+
     /** The newest level that this release supports. */
-    public static final int NEWEST = 3;
+    public static final int NEWEST = 4;
 
     private FeatureLevel() {}
 }

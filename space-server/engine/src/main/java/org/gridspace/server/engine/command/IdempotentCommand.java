@@ -3,8 +3,9 @@ package org.gridspace.server.engine.command;
 import org.gridspace.entry.EntryType;
 
 /**
- * An engine command that can safely be repeated and that concerns a whole session or the entry types. It needs no
- * sequence number, because applying it twice has the same effect as applying it once.
+ * An engine command that can safely be repeated, such as renewing a session or defining an entry type. Each such
+ * command applies to a whole session or to the space's entry types. The command needs no sequence number, because
+ * applying it twice has the same effect as applying it once.
  */
 public sealed interface IdempotentCommand extends Command {
     /** Calls the visitor's method for this command. */

@@ -1,8 +1,9 @@
 package org.gridspace.server.engine.command;
 
 /**
- * Information for inspection clients that is not part of a space's replicated state, supplied by the code that drives
- * the engine. Times are in milliseconds of space time, or 0 if unknown.
+ * Gives inspection clients, such as the web console, information that is not part of a space's replicated state.
+ * Implemented by the code that drives the engine. Times are in milliseconds on the space's clock ({@link SpaceTime}),
+ * or 0 if unknown.
  */
 public interface InspectionMetadata {
     /** Returns the current time, which may be much later than the time of the last command. */

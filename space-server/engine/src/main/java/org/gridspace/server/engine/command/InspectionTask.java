@@ -4,7 +4,10 @@ import java.util.function.Supplier;
 import org.gridspace.insight.Answer;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the answer to an inspection client's question in steps. Commands may be applied between the steps. */
+/**
+ * Computes, in small steps, the answer to a query from an inspection client such as the web console. Commands may be
+ * applied between the steps.
+ */
 public interface InspectionTask {
     /**
      * Performs the next step.

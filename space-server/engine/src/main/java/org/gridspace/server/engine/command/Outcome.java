@@ -12,8 +12,8 @@ import org.gridspace.wire.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a {@link Command}. Times are in milliseconds of space time. The arrays in an outcome must not be
- * modified.
+ * The result of a {@link Command}. Times are in milliseconds on the space's clock ({@link SpaceTime}). The arrays in an
+ * outcome must not be modified.
  */
 public sealed interface Outcome permits Outcome.Transient, Outcome.Retained {
     /** Returns this outcome if it is a {@link StateChange}, or null otherwise. */

@@ -3,7 +3,7 @@ package org.gridspace.server.engine.command;
 import org.gridspace.vocabulary.Refusal;
 import org.jspecify.annotations.Nullable;
 
-/** A command issued by the space service itself rather than within a session. */
+/** A command that the space service issues itself, outside any client session. */
 public sealed interface ServiceCommand extends Command
         permits ServiceCommand.OpenSession,
                 ServiceCommand.AttachSession,

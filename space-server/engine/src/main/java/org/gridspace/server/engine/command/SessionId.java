@@ -1,8 +1,8 @@
 package org.gridspace.server.engine.command;
 
 /**
- * The 128-bit ID of a client's session. The client chooses it at random so that nobody else can guess it. A host with
- * credentials derives the ID from the client's choice and makes the upper half identify the member.
+ * The 128-bit ID of a client's session. The client chooses it at random so that nobody else can guess it. In a secured
+ * grid, the host derives the ID from the client's random value, and the upper half identifies the member.
  *
  * @param high the upper 64 bits
  * @param low the lower 64 bits

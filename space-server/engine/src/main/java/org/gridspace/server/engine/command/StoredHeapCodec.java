@@ -11,7 +11,8 @@ import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapStep;
 
 /**
- * Encodes the shared heap values that occur in both logged commands and snapshots. The rules of {@link StoredValueCodec} apply.
+ * Encodes the shared-object data that occurs in both logged commands and snapshots. The rules of
+ * {@link StoredValueCodec} apply.
  */
 public final class StoredHeapCodec {
     private static final int MIN_PART_BYTES = 3;

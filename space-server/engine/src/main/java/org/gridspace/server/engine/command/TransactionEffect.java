@@ -1,9 +1,10 @@
 package org.gridspace.server.engine.command;
 
 /**
- * A remote call that the engine needs for a distributed transaction but cannot make itself. The result comes back as a
- * command that names the same transaction. Until then, the engine stores the effect and emits it again on
- * {@code SpaceEngine.reemitEffects}. Performing an effect twice is harmless.
+ * A call to a remote transaction manager or participant, which the engine requests because it cannot make remote calls
+ * itself. The result comes back as a command that names the same transaction. Until the result arrives, the engine
+ * stores this object and emits it again on each call of {@code SpaceEngine.reemitEffects}. Making the remote call twice
+ * is harmless.
  *
  * <p>The byte arrays are untrusted serialized objects that a client sent. They must not be modified.
  */

@@ -3,8 +3,8 @@ package org.gridspace.server.engine.command;
 import org.gridspace.vocabulary.Refusal;
 
 /**
- * A command that reports a message from, or the result of a call to, a remote transaction manager or participant. It
- * belongs to no session.
+ * A command that tells the engine about a remote transaction manager or participant. It carries either a message from
+ * that service or the result of a call to it. It belongs to no session.
  */
 public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
     /** Calls the visitor's method for this command. */

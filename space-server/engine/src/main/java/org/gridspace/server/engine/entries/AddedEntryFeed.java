@@ -4,8 +4,8 @@ import it.unimi.dsi.fastutil.longs.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports entries that are added or restored while an incremental scan is in progress. Supports one subscriber at a
- * time, and costs nothing when there is none.
+ * Collects the IDs of the entries that are added or restored while an incremental scan is in progress, so that the scan
+ * can examine them too. Supports one subscriber at a time, and costs nothing when there is none.
  */
 public final class AddedEntryFeed {
     private static final int MAX_PENDING = 1 << 15;

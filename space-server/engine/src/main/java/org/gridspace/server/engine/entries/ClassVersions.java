@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Groups the entry types that are versions of one class: they have the same class and superclass names, but different
  * fields. A template can match entries of all versions. To look up entries, the template is translated to each version.
- * To find blocked requests and registrations, a new entry is translated to each version. Both have a cost per version,
- * so a group has at most {@value #MAX_VERSIONS} types, and later types are not linked to the others.
+ * To find blocked requests and registrations, a new entry is translated to each version. The cost of both translations
+ * grows with the number of versions, so a group has at most {@value #MAX_VERSIONS} types. Further versions are treated
+ * as unrelated types.
  *
- * <p>Job entries have no versions, because their code is shipped with them. Entries written by a task are recognized by
- * the field that names their job. Two classes are therefore not versions of each other if only one has that field: a
- * template without the field must not match an entry written by an untrusted task.
+ * <p>Job entries (the entries with which Gridspace runs a job, such as tasks and results) have no versions, because
+ * their code is shipped with them. Entries written by a task are recognized by the field that names their job. Two
+ * classes are therefore not versions of each other if only one has that field: a template without the field must not
+ * match an entry written by an untrusted task.
  */
 final class ClassVersions {
     static final int MAX_VERSIONS = 64;

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the type to match, including its subtypes
  * @param anyVersion whether entries of other versions of the class also match, as if they were of this version
+ * @param skipsJobEntries whether job entries never match
  * @param fields the packed fields
  * @param mask bit i is set if field i is not null
  * @param hash the hash of the fields selected by the mask
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record CompiledTemplate(
         TypeNode type,
         boolean anyVersion,
+        boolean skipsJobEntries,
         byte[] fields,
         long mask,
         long hash,
@@ -47,14 +49,24 @@ public record CompiledTemplate(
             at = PackedFields.next(fields, at);
         }
         boolean anyVersion = template.typeId() >= EntryType.ANY_VERSION;
+        boolean skipsJobEntries = (template.typeId() & EntryType.NO_JOB_ENTRIES) != 0;
         FieldConditions conditions = FieldConditions.of(template.conditions());
-        return new CompiledTemplate(type, anyVersion, fields, mask, hash.of(fields, mask), conditions, 0, 0);
+        return new CompiledTemplate(
+                type, anyVersion, skipsJobEntries, fields, mask, hash.of(fields, mask), conditions, 0, 0);
     }
 
     /** Returns a copy for a scoped session, which sets the given fields in all its templates of this type. */
     public CompiledTemplate scoped(long scopeFields, FieldHash keyed) {
         return new CompiledTemplate(
-                type, anyVersion, fields, mask, hash, conditions, scopeFields, keyed.of(fields, scopeFields));
+                type,
+                anyVersion,
+                skipsJobEntries,
+                fields,
+                mask,
+                hash,
+                conditions,
+                scopeFields,
+                keyed.of(fields, scopeFields));
     }
 
     /** Returns whether this template can match other versions of its class that exist. */
@@ -64,7 +76,7 @@ public record CompiledTemplate(
 
     /** Returns a copy that matches only this version of the class. */
     CompiledTemplate forOwnVersion() {
-        return new CompiledTemplate(type, false, fields, mask, hash, conditions, scopeMask, scopeHash);
+        return new CompiledTemplate(type, false, skipsJobEntries, fields, mask, hash, conditions, scopeMask, scopeHash);
     }
 
     /**
@@ -89,13 +101,22 @@ public record CompiledTemplate(
             demanded.add(new Condition(field, condition.comparison(), condition.value()));
         }
         byte[] its = version.to().translate(fields);
-        return of(version.type(), new Template(version.type().id(), its, demanded), keyed);
+        return of(version.type(), new Template(idOf(version.type()), its, demanded), keyed);
     }
 
     /** Returns the original template. */
     public Template template() {
         return new Template(
-                anyVersion ? EntryType.ANY_VERSION + type.id() : type.id(), fields, conditions.inTemplateOrder());
+                anyVersion ? EntryType.ANY_VERSION + idOf(type) : idOf(type), fields, conditions.inTemplateOrder());
+    }
+
+    private int idOf(TypeNode version) {
+        return skipsJobEntries ? EntryType.NO_JOB_ENTRIES + version.id() : version.id();
+    }
+
+    /** Returns whether entries of the given type never match, even if the type is a subtype of this template's. */
+    boolean skips(TypeNode its) {
+        return skipsJobEntries && its.isJobEntry();
     }
 
     /**
@@ -132,7 +153,7 @@ public record CompiledTemplate(
      * of the class.
      */
     public boolean isFor(TypeNode its) {
-        return its.isWithin(type) || hasVersions() && its.asVersionOf(type) != null;
+        return !skips(its) && (its.isWithin(type) || hasVersions() && its.asVersionOf(type) != null);
     }
 
     /**
@@ -149,7 +170,9 @@ public record CompiledTemplate(
 
     /** Returns whether an entry of the given type matches. */
     public boolean matches(TypeNode its, byte[] entry) {
-        if (its.isWithin(type)) {
+        if (skips(its)) {
+            return false;
+        } else if (its.isWithin(type)) {
             return matches(entry);
         }
         ClassVersions.OtherVersion version = hasVersions() ? its.asVersionOf(type) : null;

@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactional lock state of one entry: an uncommitted writer, a taker, or any number of readers. An entry that
- * serves as the token of a named lock is treated as read-locked for as long as it exists.
+ * The transactional locks on one entry, held by the transaction that wrote it and has not committed, by the transaction
+ * that took it, or by any number of transactions that read it. A token entry, which shows clients that a named lock is
+ * owned, is treated as read-locked for as long as it exists.
  */
 public final class EntryLock {
     private @Nullable EntryLockOwner writer;

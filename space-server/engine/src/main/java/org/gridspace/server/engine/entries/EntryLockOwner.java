@@ -4,8 +4,8 @@ import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import it.unimi.dsi.fastutil.longs.LongSortedSet;
 
 /**
- * The owner of uncommitted writes, takes and reads of entries. This is the view of a transaction that the entry store
- * needs.
+ * The owner of uncommitted writes, takes and reads of entries. This class is the part of a transaction that
+ * {@link EntryStore} needs.
  */
 public abstract class EntryLockOwner {
     private final long id;

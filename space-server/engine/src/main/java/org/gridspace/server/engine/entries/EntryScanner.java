@@ -6,8 +6,8 @@ import java.util.function.LongPredicate;
 
 /**
  * Iterates over the entries of given types in ascending or descending ID order. Entries may be added and removed
- * between calls. An entry that exists throughout is returned exactly once, unless a transaction starts or stops holding
- * it.
+ * between calls. An entry that exists during the whole iteration is returned exactly once, unless a transaction starts
+ * or stops holding it.
  */
 public final class EntryScanner {
     private final boolean descending;

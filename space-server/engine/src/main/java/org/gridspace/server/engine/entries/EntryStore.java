@@ -131,7 +131,7 @@ public final class EntryStore {
     public TypeNode typeOf(long id) {
         TypeNode type = types.node(table.typeId(id));
         if (type == null) {
-            throw new IllegalStateException("the entry's type is not defined");
+            throw new IllegalStateException("internal error: the type of a stored entry is not defined in the space");
         }
         return type;
     }
@@ -183,7 +183,8 @@ public final class EntryStore {
     }
 
     boolean matches(CompiledTemplate pattern, long id) {
-        return typeOf(id).isWithin(pattern.type()) && pattern.matches(table.fields(id));
+        TypeNode type = typeOf(id);
+        return type.isWithin(pattern.type()) && !pattern.skips(type) && pattern.matches(table.fields(id));
     }
 
     /** Returns an entry in the form used in outcomes. */

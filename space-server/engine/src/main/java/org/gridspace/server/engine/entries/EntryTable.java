@@ -6,12 +6,12 @@ import org.gridspace.server.engine.command.SpaceTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores all entries by ID: their packed fields, type, expiry time, and the set (visible or held) that contains them.
- * There is no object per entry other than its byte array.
+ * Stores all entries by ID: their packed fields, type, expiry time, and whether they are visible to all clients or held
+ * by a transaction. There is no object per entry other than its byte array.
  *
  * <p>With millions of entries, the cost of an operation is dominated by cache misses, so each entry's metadata is one
  * row of three adjacent longs. The most recently freed row is reused first, which keeps short-lived entries in the CPU
- * cache even among a million others. An open-addressing hash table maps IDs to rows. For the same reason, it stores
+ * cache even among a million others. An open-addressing hash table maps IDs to rows. To reduce cache misses, it stores
  * consecutive IDs next to each other, in blocks of {@value #BLOCK}.
  *
  * <p>A snapshot shares the table's pages, which are then copied on write.
@@ -83,7 +83,7 @@ public final class EntryTable implements DeadlineQueue.DeadlineSource {
         public byte[] fields(int row) {
             byte[] fields = fieldPages[row >>> PAGE_BITS][row & PAGE - 1];
             if (fields == null) {
-                throw new IllegalStateException("the row has no fields");
+                throw new IllegalStateException("internal error: a row of the entry table is read, but holds no entry");
             }
             return fields;
         }
@@ -144,6 +144,11 @@ public final class EntryTable implements DeadlineQueue.DeadlineSource {
         if (row >= 0 && get(row, KIND) >>> PARTY_SHIFT == 0) {
             writablePage(row)[at(row) + KIND] |= (long) parties.add(party, fields(id).length) << PARTY_SHIFT;
         }
+    }
+
+    /** Returns the party to which an existing entry is charged, or 0 if there is none. */
+    public long party(long id) {
+        return parties.party((int) (get(row(id), KIND) >>> PARTY_SHIFT));
     }
 
     /** Returns the usage of each party. */

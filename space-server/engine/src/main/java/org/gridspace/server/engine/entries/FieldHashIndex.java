@@ -3,12 +3,13 @@ package org.gridspace.server.engine.entries;
 import java.util.function.LongPredicate;
 
 /**
- * A hash index of entries for the templates of one shape, that is, of one type and one set of non-null fields. It maps
- * the hash of those fields to a single entry or to a queue of entries. Callers must still compare the bytes.
+ * A hash index of entries. It serves the templates of one shape, that is, templates with the same type and the same
+ * non-null fields. It maps the hash of those fields to a single entry or to a queue of entries. Callers must still
+ * compare the bytes.
  *
  * <p>The index is built lazily. It covers the entries up to a certain ID and is extended when a query finds no match
- * among them, so no entry is scanned twice. Once it has reached the newest entry, it is complete and every new entry is
- * added.
+ * among them, so no entry is scanned twice. Once the index has reached the newest entry, it is complete, and each new
+ * entry is indexed immediately.
  */
 public final class FieldHashIndex {
     private static final int LARGE = 1 << 15;
@@ -16,7 +17,7 @@ public final class FieldHashIndex {
     private final long mask;
     private final FieldHash hash;
     private final LongHashTable table = new LongHashTable();
-    private final SlotTable<IdQueue> queues = new SlotTable<>();
+    private final IntKeyedObjectTable<IdQueue> queues = new IntKeyedObjectTable<>();
     private long coveredUpTo;
     private boolean complete;
     private long lastUsed;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A queue of entry IDs in ascending order, that is, oldest first. New IDs are appended to a ring buffer. Removal is
  * lazy: readers skip IDs that are no longer {@code present}, and the ring is compacted when more than half of it is
- * stale. An old ID that returns after an aborted take becomes live again if it is still in the ring, and otherwise goes
- * into a small sorted set. Inserting therefore never shifts the ring.
+ * stale. An aborted take returns an old ID to the queue. If that ID is still in the ring, it becomes valid again;
+ * otherwise it goes into a small sorted set. Inserting therefore never shifts the ring.
  */
 public final class IdQueue {
     private static final int MIN_CAPACITY = 4;

@@ -183,13 +183,14 @@ public final class IndexedEntrySet {
      * @param acceptable an additional test that the entry must pass
      */
     long next(QueryPlan plan, long after, byte @Nullable [] afterFields, LongPredicate acceptable) {
+        CompiledTemplate pattern = plan.pattern();
+        LongPredicate test =
+                pattern.skipsJobEntries() ? id -> !pattern.skips(typeOf(id)) && acceptable.test(id) : acceptable;
         if (plan.order() != null) {
-            return lowest(plan, plan.order(), after, afterFields, acceptable);
+            return lowest(plan, plan.order(), after, afterFields, test);
         }
         FieldHashIndex index = plan.index();
-        return index == null
-                ? nextByScan(plan.pattern(), after, acceptable)
-                : nextIndexed(plan.pattern(), index, plan.key(), after, acceptable);
+        return index == null ? nextByScan(pattern, after, test) : nextIndexed(pattern, index, plan.key(), after, test);
     }
 
     private long lowest(
@@ -245,7 +246,8 @@ public final class IndexedEntrySet {
     }
 
     private long nextByScan(CompiledTemplate pattern, long after, LongPredicate acceptable) {
-        List<IdQueue> queues = queues(pattern.type());
+        var queues = new ArrayList<IdQueue>(1);
+        collect(pattern.type(), pattern.skipsJobEntries(), queues);
         long id = after;
         while ((id = next(queues, id)) >= 0) {
             if (pattern.matches(entries.fields(id)) && acceptable.test(id)) {
@@ -301,18 +303,21 @@ public final class IndexedEntrySet {
 
     private List<IdQueue> queues(TypeNode type) {
         var queues = new ArrayList<IdQueue>(1);
-        collect(type, queues);
+        collect(type, false, queues);
         return queues;
     }
 
-    private void collect(TypeNode node, List<IdQueue> queues) {
+    private void collect(TypeNode node, boolean skipsJobEntries, List<IdQueue> queues) {
+        if (skipsJobEntries && node.isJobEntry()) {
+            return;
+        }
         TypePartition its = node.partition(part);
         if (!its.queue().isEmpty()) {
             queues.add(its.queue());
         }
         if (its.subtreeSize() > its.queue().size()) {
             for (TypeNode child : node.children()) {
-                collect(child, queues);
+                collect(child, skipsJobEntries, queues);
             }
         }
     }

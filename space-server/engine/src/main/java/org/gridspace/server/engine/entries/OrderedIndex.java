@@ -7,9 +7,9 @@ import java.util.function.LongConsumer;
 import org.gridspace.entry.PackedFields;
 
 /**
- * A sorted index for range queries on one field. Within each group of entries that are equal in the fields of a shape
- * (the fields that a template sets), it orders entries by the value of the indexed field, and then by age. It contains
- * only entries whose value has one particular type tag.
+ * A sorted index for range queries on one field. Entries are grouped by their values in the fields that a template sets
+ * (the template's shape). Within a group, entries are ordered by the value of the indexed field, and then by age. The
+ * index contains only entries whose value has one particular type tag.
  *
  * <p>The index consists of sorted blocks of rows. A row has three longs: the hash of the shape's fields, the first
  * eight bytes of the value after the tag, and the entry ID combined with the value's length. The entry itself is read

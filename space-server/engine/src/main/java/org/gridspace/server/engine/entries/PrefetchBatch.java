@@ -4,8 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch of consecutive entries that are processed together while an index is built. Each step loads its data for all
- * entries in parallel, which is several times faster than loading it entry by entry. Confined to one command.
+ * A batch of consecutive entries that are processed together while an index is built. Each processing step reads memory
+ * for all entries of the batch, so that the cache misses overlap. This is several times faster than processing one
+ * entry at a time. Confined to one command.
  */
 final class PrefetchBatch {
     private static final int INITIAL_CAPACITY = 1; // a match is usually found early
@@ -47,7 +48,7 @@ final class PrefetchBatch {
     byte[] fields(int index) {
         byte[] found = fields[index];
         if (found == null) {
-            throw new IllegalStateException("the batch has no entry at this index");
+            throw new IllegalStateException("internal error: an entry is missing from a batch that is being indexed");
         }
         return found;
     }

@@ -5,8 +5,9 @@ import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.util.Arrays;
 
 /**
- * Counts the entries and bytes charged to each party, which consists of all sessions of one grid member. While a party
- * has entries, it has a slot: a small number that fits into the rows of the entry table. Slot 0 means no party.
+ * Counts the entries and bytes that each grid member stores, for enforcing quotas. All sessions of one member are
+ * counted together and are called a party. While a party has entries, it has a slot: a small number that
+ * {@link EntryTable} stores with each of the party's entries. Slot 0 means no party.
  */
 public final class QuotaUsage {
     /** The feature level from which entries are charged to parties. */
@@ -71,6 +72,11 @@ public final class QuotaUsage {
     /** Returns the total size of the fields of a party's entries, in bytes. */
     public long bytes(long party) {
         return bytes[slots.get(party)];
+    }
+
+    /** Returns the party that has a slot, or 0 for slot 0. */
+    long party(int slot) {
+        return partyIds[slot];
     }
 
     /** Returns a copy of the party IDs, indexed by slot. */

@@ -7,6 +7,7 @@ import java.util.function.IntSupplier;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.NewEntry;
@@ -16,8 +17,9 @@ import org.gridspace.vocabulary.Template;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the entries and templates that clients send, and compiles templates for matching. The texts of the refusals
- * are stored identifiers that must never change; {@code org.gridspace.wire.RefusalMessages} translates them for users.
+ * Validates the entries and templates that clients send, and compiles templates for matching. The messages with which
+ * it refuses a request are stored and serve as identifiers, so they must never change;
+ * {@code org.gridspace.wire.RefusalMessages} translates them for users.
  */
 public final class RequestValidator {
     /**
@@ -43,6 +45,9 @@ public final class RequestValidator {
 
     /** Returns the type of a template, or null if it is not defined. */
     private @Nullable TypeNode typeOf(Template template) {
+        if (level.getAsInt() >= FeatureLevel.JOB_PROTECTION) {
+            return types.node(template.typeIdWithoutFlags());
+        }
         int id = template.typeId();
         return types.node(id >= EntryType.ANY_VERSION && level.getAsInt() >= 2 ? id - EntryType.ANY_VERSION : id);
     }
@@ -128,7 +133,8 @@ public final class RequestValidator {
     CompiledTemplate pattern(Template template) {
         TypeNode type = typeOf(template);
         if (type == null) {
-            throw new IllegalStateException("the template's type is not defined");
+            throw new IllegalStateException(
+                    "internal error: a template is being matched, but its type is not defined in the space");
         }
         return CompiledTemplate.of(type, template, hash);
     }
@@ -149,7 +155,7 @@ public final class RequestValidator {
         }
     }
 
-    static Outcome.Refused malformed() {
+    public static Outcome.Refused malformed() {
         return refused(Refusal.BAD_REQUEST, "fields that don't fit the type");
     }
 

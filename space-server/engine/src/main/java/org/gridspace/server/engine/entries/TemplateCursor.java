@@ -7,9 +7,9 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the entries that match one template and are available to a request, including its transaction's own
- * writes. Matches are ordered by age or by the values of the template's range. The cursor stays valid when entries are
- * removed, but not when entries are added.
+ * Iterates over the entries that match one template and are available to a request, including the entries that the
+ * request's transaction has written. Matches are ordered by age or by the values of the template's range. The cursor
+ * stays valid when entries are removed, but not when entries are added.
  */
 final class TemplateCursor implements MatchCursor {
     private final EntryStore store;

@@ -5,12 +5,16 @@ import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.jspecify.annotations.Nullable;
 
-/** An entry type in the type hierarchy, with its partitions of the visible and the held entry set. */
+/**
+ * A node in the hierarchy of entry types. It holds one type and two collections of that type's entries: the visible
+ * ones, and the ones that transactions hold.
+ */
 public final class TypeNode {
     private final int id;
     private final EntryType type;
     private final @Nullable TypeNode parent;
     private final int fieldCount;
+    private final boolean isJobEntry;
     private final List<TypeNode> children = new ArrayList<>();
     private final @Nullable ClassVersions versions;
     private final List<ClassVersions.OtherVersion> otherVersions = new ArrayList<>(0);
@@ -22,6 +26,7 @@ public final class TypeNode {
         this.type = type;
         this.parent = parent;
         this.fieldCount = type.fieldCount();
+        this.isJobEntry = type.isJobEntry();
         this.partitions = new TypePartition[] {new TypePartition(), new TypePartition()};
         if (parent == null) {
             versions = new ClassVersions();
@@ -49,6 +54,11 @@ public final class TypeNode {
 
     public int fieldCount() {
         return fieldCount;
+    }
+
+    /** Returns the cached result of {@link EntryType#isJobEntry}. */
+    public boolean isJobEntry() {
+        return isJobEntry;
     }
 
     /** Returns the direct subtypes. */

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of an {@link IndexedEntrySet} that belongs to one entry type: the queue of its entries, its indexes, and the entry
- * count including subtypes.
+ * The part of an {@link IndexedEntrySet} that belongs to one entry type: the queue of that type's entries, their
+ * indexes, and the number of entries of the type and its subtypes.
  */
 public final class TypePartition {
     private final IdQueue queue = new IdQueue();

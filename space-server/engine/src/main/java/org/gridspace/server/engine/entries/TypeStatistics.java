@@ -1,9 +1,9 @@
 package org.gridspace.server.engine.entries;
 
 /**
- * Counts the operations on the entries of one type for inspection clients. No behavior depends on the counts. From
- * feature level 3, writes and takes are counted from the time the space reached that level, and are the same on all
- * replicas. All other counts start when this replica loads its state.
+ * Counts the operations on the entries of one type. Inspection clients, such as the web console, display the counts. No
+ * behavior depends on the counts. From feature level 3, writes and takes are counted from the time the space reached
+ * that level, and are the same on all replicas. All other counts start when this replica loads its state.
  */
 public final class TypeStatistics {
     /** The feature level from which snapshots contain the write and take counts. */

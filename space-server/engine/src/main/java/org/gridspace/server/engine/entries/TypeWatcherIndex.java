@@ -5,13 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Indexes the watchers of one entry type by shape (the set of non-null template fields) and hash, like
- * {@link FieldHashIndex}, so that a new entry is compared only with watchers that may match.
+ * Indexes the watchers (blocked requests or event registrations) of one entry type, so that a new entry is compared
+ * only with watchers that may match. Like {@link FieldHashIndex}, it uses the shape of a template (the set of non-null
+ * fields) and the hash of those fields.
  *
- * <p>Beyond {@value #MAX_SHAPES} shapes, further watchers share the empty shape and are compared one by one, as are
- * watchers whose templates set no fields. A scoped session's watchers always use the shape of the scope's field,
- * whatever else they set. They therefore cannot use up the shapes of other clients, and are compared only with entries
- * of their scope.
+ * <p>At most {@value #MAX_SHAPES} shapes are indexed. Watchers with further shapes, and watchers whose templates set no
+ * fields, are compared with a new entry one by one. A scoped session may access only entries with a certain value in
+ * one field. Its watchers are always indexed by that field alone, even if their templates set other fields too. They
+ * therefore cannot use up the shapes of other clients, and are compared only with entries of their scope.
  */
 public final class TypeWatcherIndex<W extends EntryWatcher> {
     public static final int MAX_SHAPES = 16;
@@ -22,7 +23,7 @@ public final class TypeWatcherIndex<W extends EntryWatcher> {
     private static final class Shape<W extends EntryWatcher> {
         private final long mask;
         private final LongHashTable table = new LongHashTable(); // maps a hash to its bucket's slot + 1
-        private final SlotTable<WatcherBucket<W>> buckets = new SlotTable<>();
+        private final IntKeyedObjectTable<WatcherBucket<W>> buckets = new IntKeyedObjectTable<>();
 
         Shape(long mask) {
             this.mask = mask;

@@ -6,8 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers whose templates have the same hash, in queues that are each in arrival order. When many requests wait
- * for different keys, almost every bucket has a single watcher, which is stored without a queue.
+ * Holds the watchers (blocked requests or event registrations) whose templates have the same hash. Each of its queues
+ * is in arrival order. When many requests wait for different keys, almost every bucket has a single watcher, which is
+ * stored without a queue.
  */
 public final class WatcherBucket<W extends EntryWatcher> {
     static final int QUEUES = 4;

@@ -6,8 +6,9 @@ import org.gridspace.vocabulary.heap.HeapRound;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules the garbage collection of one shared heap, and receives the root reports of the processes that reference
- * its nodes (the holders). See {@code docs/internals/garbage-collection.md} for the design. Confined to the engine's thread.
+ * Schedules the garbage collection of one heap of shared objects. The processes that use the heap (the holders) report
+ * to this class which nodes they still reference. See {@code docs/internals/garbage-collection.md} for the design.
+ * Confined to the engine's thread.
  */
 public final class HeapGarbageCollector {
     /** Minimum growth of a heap between two collections, in bytes. */

@@ -10,9 +10,9 @@ import org.gridspace.vocabulary.heap.HeapPart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calculates how much a list of changes would increase the accounted size of a heap. The result is negative if the
- * changes free memory. Arrays that become unreferenced are still counted. This is slower than the estimate of
- * {@link HeapNode#growth}, so it is used only when the heap may be full.
+ * Calculates how many bytes a list of changes would add to a heap of shared objects. The result is negative if the
+ * changes free memory. Arrays that become unreferenced are still counted. This calculation is slower than the estimate
+ * of {@link HeapNode#growth}, so it is used only when the heap may be full.
  */
 final class HeapGrowthCalculator {
     private long sum;
@@ -41,14 +41,17 @@ final class HeapGrowthCalculator {
         var ends = new Int2IntOpenHashMap();
         for (HeapPart part : parts) {
             long end = (long) part.at() + part.bytes().length;
-            for (long start = part.at(); start < end; start = (start / ByteChunk.BYTES + 1) * ByteChunk.BYTES) {
-                int chunk = (int) (start / ByteChunk.BYTES);
-                long its = Math.min(end - (long) chunk * ByteChunk.BYTES, ByteChunk.BYTES);
+            for (long start = part.at();
+                    start < end;
+                    start = (start / HeapNodeByteChunk.BYTES + 1) * HeapNodeByteChunk.BYTES) {
+                int chunk = (int) (start / HeapNodeByteChunk.BYTES);
+                long its = Math.min(end - (long) chunk * HeapNodeByteChunk.BYTES, HeapNodeByteChunk.BYTES);
                 ends.mergeInt(chunk, (int) its, Math::max);
             }
         }
         ends.int2IntEntrySet()
-                .fastForEach(chunk -> addFrame(node, chunk.getIntKey(), ByteChunk.structuralSize(chunk.getIntValue())));
+                .fastForEach(chunk ->
+                        addFrame(node, chunk.getIntKey(), HeapNodeByteChunk.structuralSize(chunk.getIntValue())));
     }
 
     private void addSlots(@Nullable HeapNode node, HeapKind kind, List<HeapPart> parts) {
@@ -56,14 +59,15 @@ final class HeapGrowthCalculator {
         var ends = new Int2IntOpenHashMap();
         for (HeapPart part : parts) {
             last.put(part.at(), part);
-            ends.mergeInt(HeapNode.lastChunk(kind, part), part.at() % SlotChunk.SLOTS + 1, Math::max);
+            ends.mergeInt(HeapNode.lastChunk(kind, part), part.at() % HeapNodeSlotChunk.SLOTS + 1, Math::max);
         }
         for (HeapPart part : last.values()) {
             sum += part.bytes().length + (part.bound() ? HeapNode.BOUND_BYTES : 0);
             sum -= node == null ? 0 : node.weightOf(part.at());
         }
         ends.int2IntEntrySet()
-                .fastForEach(chunk -> addFrame(node, chunk.getIntKey(), SlotChunk.structuralSize(chunk.getIntValue())));
+                .fastForEach(chunk ->
+                        addFrame(node, chunk.getIntKey(), HeapNodeSlotChunk.structuralSize(chunk.getIntValue())));
     }
 
     private void addFrame(@Nullable HeapNode node, int chunk, long frame) {

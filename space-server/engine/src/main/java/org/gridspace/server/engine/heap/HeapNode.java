@@ -12,9 +12,10 @@ import org.gridspace.vocabulary.heap.HeapPart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object or array in a shared heap. It consists of slots, or of bytes if it is a block, and stores only the chunks
- * that have been written. Like a {@link NodeChunk}, a node is changed in place only under the stamp with which it was
- * created. Its links to neighboring nodes are exempt, because snapshots do not use them.
+ * An object or array in a shared heap. A block node contains raw bytes; any other node contains slots, one for each
+ * value. A node stores only the chunks that have been written. Like a {@link NodeChunk}, a node is copied on write: it
+ * is changed in place only while the heap's snapshot generation (its stamp) is the same as when the node was created.
+ * The links to neighboring nodes may always be changed, because snapshots do not use them.
  */
 public final class HeapNode {
     static final int BOUND_BYTES = 128;
@@ -188,14 +189,16 @@ public final class HeapNode {
         for (int index = part.at() / unit; (long) index * unit < end; index++) {
             write(part, index, by);
         }
-        return SlotChunk.EMPTY;
+        return HeapNodeSlotChunk.EMPTY;
     }
 
     private byte[] write(HeapPart part, int index, long by) {
         NodeChunk chunk = chunk(index);
         long before = chunk == null ? 0 : chunk.weight();
         if (chunk == null) {
-            chunk = kind == HeapKind.BLOCK ? new ByteChunk(stamp, by, SlotChunk.EMPTY) : new SlotChunk(stamp);
+            chunk = kind == HeapKind.BLOCK
+                    ? new HeapNodeByteChunk(stamp, by, HeapNodeSlotChunk.EMPTY)
+                    : new HeapNodeSlotChunk(stamp);
             put(index, chunk);
         } else if (!chunk.isWritable(stamp)) {
             chunk = chunk.copy(stamp);
@@ -216,8 +219,8 @@ public final class HeapNode {
         int unit = unit(kind);
         long sum = part.bytes().length + (part.bound() ? BOUND_BYTES : 0);
         long full = kind == HeapKind.BLOCK
-                ? Math.min(unit, 2L * length + ByteChunk.MIN_BYTES) + ByteChunk.OVERHEAD
-                : Math.min(SlotChunk.SLOTS, 2L * Math.max(length, part.at() + 1)) * HeapLimits.SLOT_BYTES;
+                ? Math.min(unit, 2L * length + HeapNodeByteChunk.MIN_BYTES) + HeapNodeByteChunk.OVERHEAD
+                : Math.min(HeapNodeSlotChunk.SLOTS, 2L * Math.max(length, part.at() + 1)) * HeapLimits.SLOT_BYTES;
         int last = lastChunk(kind, part);
         for (int index = part.at() / unit; index <= last; index++) {
             if (index != lastChunk) {
@@ -236,9 +239,9 @@ public final class HeapNode {
 
     /** Returns the accounted size of a slot's value. */
     long weightOf(int slot) {
-        int at = slot % SlotChunk.SLOTS;
+        int at = slot % HeapNodeSlotChunk.SLOTS;
         long bound = boundTo(slot) == 0 ? 0 : BOUND_BYTES;
-        return chunk(slot / SlotChunk.SLOTS) instanceof SlotChunk chunk && at < chunk.size()
+        return chunk(slot / HeapNodeSlotChunk.SLOTS) instanceof HeapNodeSlotChunk chunk && at < chunk.size()
                 ? bound + chunk.value(at).length
                 : bound;
     }
@@ -272,7 +275,7 @@ public final class HeapNode {
     }
 
     private static int unit(HeapKind kind) {
-        return kind == HeapKind.BLOCK ? ByteChunk.BYTES : SlotChunk.SLOTS;
+        return kind == HeapKind.BLOCK ? HeapNodeByteChunk.BYTES : HeapNodeSlotChunk.SLOTS;
     }
 
     /**
@@ -312,13 +315,14 @@ public final class HeapNode {
         if (kind == HeapKind.BLOCK) {
             return 0;
         }
-        int next = first == null ? 0 : forEachSlot(0, (SlotChunk) first, from, visitor);
+        int next = first == null ? 0 : forEachSlot(0, (HeapNodeSlotChunk) first, from, visitor);
         if (next != 0 || rest == null) {
             return next;
         }
         for (Int2ObjectMap.Entry<NodeChunk> each :
-                rest.tailMap(from / SlotChunk.SLOTS).int2ObjectEntrySet()) {
-            next = forEachSlot(each.getIntKey() * SlotChunk.SLOTS, (SlotChunk) each.getValue(), from, visitor);
+                rest.tailMap(from / HeapNodeSlotChunk.SLOTS).int2ObjectEntrySet()) {
+            next = forEachSlot(
+                    each.getIntKey() * HeapNodeSlotChunk.SLOTS, (HeapNodeSlotChunk) each.getValue(), from, visitor);
             if (next != 0) {
                 break;
             }
@@ -326,7 +330,7 @@ public final class HeapNode {
         return next;
     }
 
-    private static int forEachSlot(int start, SlotChunk chunk, int from, Predicate<byte[]> visitor) {
+    private static int forEachSlot(int start, HeapNodeSlotChunk chunk, int from, Predicate<byte[]> visitor) {
         for (int slot = Math.max(0, from - start); slot < chunk.size(); slot++) {
             if (!visitor.test(chunk.value(slot))) {
                 return start + slot + 1;
@@ -381,12 +385,12 @@ public final class HeapNode {
     }
 
     private static void visit(int index, NodeChunk chunk, ChunkVisitor visitor) throws IOException {
-        if (chunk instanceof ByteChunk bytes) {
+        if (chunk instanceof HeapNodeByteChunk bytes) {
             visitor.bytes(index, bytes.version(), bytes.bytes());
-        } else if (chunk instanceof SlotChunk slots) {
+        } else if (chunk instanceof HeapNodeSlotChunk slots) {
             for (int slot = 0; slot < slots.size(); slot++) {
                 if (slots.versionOf(slot) != 0) {
-                    visitor.slot(index * SlotChunk.SLOTS + slot, slots.versionOf(slot), slots.value(slot));
+                    visitor.slot(index * HeapNodeSlotChunk.SLOTS + slot, slots.versionOf(slot), slots.value(slot));
                 }
             }
         }
@@ -414,12 +418,12 @@ public final class HeapNode {
     boolean restoreBytes(int chunk, long lastChange, byte[] bytes) {
         if (kind != HeapKind.BLOCK
                 || chunk < 0
-                || (long) chunk * ByteChunk.BYTES >= length
-                || bytes.length > ByteChunk.BYTES
+                || (long) chunk * HeapNodeByteChunk.BYTES >= length
+                || bytes.length > HeapNodeByteChunk.BYTES
                 || chunk(chunk) != null) {
             return false;
         }
-        var restored = new ByteChunk(stamp, lastChange, bytes);
+        var restored = new HeapNodeByteChunk(stamp, lastChange, bytes);
         put(chunk, restored);
         weight += restored.weight();
         return true;

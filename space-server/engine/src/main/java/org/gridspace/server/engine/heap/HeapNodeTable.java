@@ -17,9 +17,10 @@ import org.gridspace.vocabulary.heap.HeapReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the nodes of one shared heap, by ID and in order of last change. Arrays are reference counted and are removed
- * when no slot refers to them; a {@link MarkSweepCycle} finds all other garbage. The texts of the problems are part of
- * replicated outcomes, so they must stay the same between releases. Confined to the engine's thread.
+ * Stores the nodes (objects and arrays) of one shared heap, by ID and in order of last change. Arrays are reference
+ * counted and are removed when no slot refers to them; a {@link MarkSweepCycle} finds all other garbage. The error
+ * messages of this class are part of command results that must be identical on all replicas, so the messages must stay
+ * the same between releases. Confined to the engine's thread.
  */
 public final class HeapNodeTable {
     private final Long2ObjectOpenHashMap<HeapNode> nodes = new Long2ObjectOpenHashMap<>();
@@ -277,7 +278,7 @@ public final class HeapNodeTable {
         HeapNode any = any(number);
         if (get(number) != null) {
             HeapNode node = writable(number);
-            write(node, new HeapPart(slot, SlotChunk.EMPTY), version, 0);
+            write(node, new HeapPart(slot, HeapNodeSlotChunk.EMPTY), version, 0);
             touch(node, version, 0);
         } else if (any != null && trace != null) {
             removeGarbage(any, trace.round());

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One incremental mark-and-sweep collection of a shared heap, which runs while the heap keeps changing. It marks every
- * node that was reachable when it started, because it is notified of each overwritten reference. It also keeps newly
- * referenced and newly created nodes, and removes all others. See {@code docs/internals/garbage-collection.md} for the design.
- * Confined to the engine's thread.
+ * node that was reachable when it started, because it is notified of each overwritten reference. It keeps the marked
+ * nodes and any newly referenced or newly created nodes, and removes all other nodes. See
+ * {@code docs/internals/garbage-collection.md} for the design. Confined to the engine's thread.
  */
 public final class MarkSweepCycle {
     private final HeapNodeTable nodes;

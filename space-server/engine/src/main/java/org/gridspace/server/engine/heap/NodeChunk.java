@@ -3,9 +3,9 @@ package org.gridspace.server.engine.heap;
 import org.gridspace.vocabulary.heap.HeapPart;
 
 /**
- * A run of adjacent slots or bytes of a heap node, copied on write. A chunk may be changed in place only while the heap
- * still has the stamp (snapshot generation) with which the chunk was created; otherwise a snapshot or a reply may
- * reference it. Confined to the engine's thread, except for chunks captured by a snapshot.
+ * A segment of adjacent slots or bytes of a heap node, copied on write. A chunk may be changed in place only while the
+ * heap's snapshot generation (its stamp) is the same as when the chunk was created. In a later generation, a snapshot
+ * or a reply may reference the chunk. Confined to the engine's thread, except for chunks captured by a snapshot.
  */
 abstract class NodeChunk {
     private static final long SHARED = -1;

@@ -5,8 +5,8 @@ import java.util.List;
 import org.gridspace.vocabulary.heap.HeapPart;
 
 /**
- * Collects the contents of a heap node for one reply, up to a size limit. Scanning a chunk counts toward the limit even
- * if the chunk is unchanged.
+ * Collects the contents of a heap node for one reply, up to a size limit. Each {@link NodeChunk} that is scanned counts
+ * toward the limit, even if the chunk is unchanged.
  */
 public final class NodeReadBuffer {
     private static final int PART_OVERHEAD_BYTES = 8;

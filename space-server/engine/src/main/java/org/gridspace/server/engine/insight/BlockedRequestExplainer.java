@@ -23,8 +23,9 @@ import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.MatchKind;
 
 /**
- * Explains why a request is blocked, or why a hypothetical request would be. It gathers the facts that need no scan of
- * entries, and starts the scan for the rest. Confined to the engine's thread.
+ * Explains why a request is blocked, or why a hypothetical request would be. It first gathers the facts that are known
+ * without examining entries, and then starts a {@link BlockedRequestScan} to find the remaining facts. Confined to the
+ * engine's thread.
  */
 final class BlockedRequestExplainer {
     private static final int MAX_TYPES = 16;
@@ -75,7 +76,7 @@ final class BlockedRequestExplainer {
         return new BlockedRequestScan(
                 state,
                 rowFactory,
-                EntryRequester.of(wait),
+                DiagnosedRequest.of(wait),
                 query,
                 () -> baseExplanation(describe(wait, patterns), query, before(wait)));
     }
@@ -84,7 +85,7 @@ final class BlockedRequestExplainer {
     InspectionTask explainHypothetical(Question.Foresee question, EntryRowFactory rowFactory) {
         QueryPredicates query =
                 QueryPredicates.of(question.filter(), state.types().nodes());
-        var requester = new EntryRequester(0, question.takes(), null);
+        var requester = new DiagnosedRequest(0, question.takes(), null);
         var wait = new Answer.Wait(0, 0, question.takes(), false, 1, 0, 0, SpaceTime.NEVER, List.of(query.describe()));
         return new BlockedRequestScan(state, rowFactory, requester, query, () -> baseExplanation(wait, query, 0));
     }

@@ -21,9 +21,10 @@ import org.gridspace.server.engine.work.SpaceState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scans entries to find out why a request is blocked. It examines at most {@value #MAX_ENTRIES} entries of the request's types
- * and records which predicates each one fails. An entry that fails none is being held by another client. If many
- * entries fail the same predicate, that predicate is the likely mistake.
+ * Scans entries to find out why a request is blocked. It examines at most {@value #MAX_ENTRIES} entries of the
+ * request's types and records which of the template's field conditions (predicates) each entry fails. An entry that
+ * satisfies all of them is being held by another client. If many entries fail the same predicate, that predicate is the
+ * likely mistake.
  *
  * <p>Entries may be added and removed during the scan. Added entries are examined too, so the answer can state whether
  * it covers all current entries.
@@ -37,7 +38,7 @@ final class BlockedRequestScan implements InspectionTask {
     private final SpaceState state;
     private final EntryStore store;
     private final EntryRowFactory rowFactory;
-    private final EntryRequester requester;
+    private final DiagnosedRequest requester;
     private final QueryPredicates query;
     private final Supplier<Answer.Explanation> baseExplanation;
     private final List<FieldValueStatistics> fieldStatistics = new ArrayList<>();
@@ -56,7 +57,7 @@ final class BlockedRequestScan implements InspectionTask {
     BlockedRequestScan(
             SpaceState state,
             EntryRowFactory rowFactory,
-            EntryRequester requester,
+            DiagnosedRequest requester,
             QueryPredicates query,
             Supplier<Answer.Explanation> baseExplanation) {
         this.state = state;

@@ -3,7 +3,7 @@ package org.gridspace.server.engine.insight;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.entries.TypeNode;
 
-/** Matches class names against entry types, and detects names that a user may have confused. */
+/** Matches class names against entry types, and detects similar class names that a user may have mixed up. */
 final class ClassNameMatcher {
     private ClassNameMatcher() {}
 

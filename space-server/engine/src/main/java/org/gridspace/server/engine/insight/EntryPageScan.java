@@ -12,7 +12,10 @@ import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.work.SpaceState;
 import org.jspecify.annotations.Nullable;
 
-/** Scans the space in steps for one page of entries that pass an inspection client's filter. */
+/**
+ * Scans the space incrementally to fill one page of an entry listing with the entries that match an inspection client's
+ * filter.
+ */
 final class EntryPageScan implements InspectionTask {
     private final EntryStore store;
     private final EntryRowFactory rowFactory;

@@ -20,8 +20,8 @@ import org.gridspace.server.engine.work.SpaceState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the rows that show entries to inspection clients, with truncated field values and the client that holds each
- * entry.
+ * Creates the rows of an entry listing for inspection clients, such as the web console. A row shows one entry's
+ * truncated field values and the client that holds the entry.
  */
 final class EntryRowFactory {
     /** Maximum number of bytes shown per field in a list of entries. */
@@ -29,7 +29,7 @@ final class EntryRowFactory {
     /** Maximum number of bytes shown per field for a single entry. */
     static final int DETAIL_FIELD_BYTES = 64 << 10;
 
-    private static final EntryRequester NO_REQUESTER = new EntryRequester(0, true, null);
+    private static final DiagnosedRequest NO_REQUESTER = new DiagnosedRequest(0, true, null);
 
     private final EntryStore store;
     private final TransactionTable transactions;
@@ -46,7 +46,7 @@ final class EntryRowFactory {
     }
 
     /** Creates a row that shows which client keeps the entry from the given requester. */
-    Row of(long id, int maxBytes, EntryRequester requester) {
+    Row of(long id, int maxBytes, DiagnosedRequest requester) {
         byte[] fields = store.table().fields(id);
         List<Cell> cells = new ArrayList<>();
         for (int at = 0; at < fields.length; at = PackedFields.next(fields, at)) {

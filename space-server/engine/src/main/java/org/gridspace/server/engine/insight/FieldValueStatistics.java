@@ -12,8 +12,8 @@ import org.gridspace.insight.Filter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Summarizes the values that the scanned entries have in the field that one predicate tests. Confined to the engine's
- * thread.
+ * Summarizes the values that the scanned entries have in one field that a diagnostic query tests. Confined to the
+ * engine's thread.
  */
 final class FieldValueStatistics {
     private static final int SHOWN_KINDS = 8;

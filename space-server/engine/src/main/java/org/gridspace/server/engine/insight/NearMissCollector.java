@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * Collects the entries that fail the fewest predicates of a query, preferring those with a value that resembles the
- * requested one. It keeps more entries than are shown, because some may be removed.
+ * Collects the entries that come closest to matching a query, which are those that fail the fewest conditions. Prefers
+ * entries with a value that resembles the requested one. It keeps more entries than are shown, because some may leave
+ * the space during the scan.
  */
 final class NearMissCollector {
     private static final int MAX_CANDIDATES = 64;

@@ -27,7 +27,7 @@ import org.gridspace.server.engine.session.SharedHeap;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.SpaceState;
 
-/** Answers the questions of inspection clients about a space. Confined to the engine's thread. */
+/** Answers queries about a space from inspection clients, such as the web console. Confined to the engine's thread. */
 public final class SpaceInspector {
     private static final int MAX_TYPES = 1024;
     private static final int MAX_ITEMS_SHOWN = 16;

@@ -10,8 +10,8 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 
 /**
- * Counts the values of one field among the entries that fail a predicate on that field. The number of distinct values
- * is limited, with separate capacity for values that resemble the requested one.
+ * Counts how often each value of a field occurs among the entries that fail a query's condition on that field. The
+ * number of distinct values is limited, with separate capacity for values that resemble the requested one.
  */
 final class ValueHistogram {
     private static final int MAX_SIMILAR = 16;

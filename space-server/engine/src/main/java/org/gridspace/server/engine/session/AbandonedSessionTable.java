@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Tracks sessions that ended without being closed and whose event registrations are still active. A later session of
  * the same client may inherit these registrations.
  *
- * <p>Together, these sessions may queue as many events as one open session. Each gets an equal share, and at most one
- * eighth. The shares are halved only when the number of sessions exceeds a power of two, so that adding a session does
- * not force all others to drop events every time.
+ * <p>Together, these sessions may queue as many events as one open session. Each session gets an equal share of that
+ * limit, but at most one eighth. The shares are halved only when the number of sessions exceeds a power of two, so that
+ * the sessions already in the table do not have to drop events each time a session is added.
  */
 public final class AbandonedSessionTable {
     private static final int MIN_SHARES = 8;

@@ -8,8 +8,9 @@ import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.entries.QuotaUsage;
 
 /**
- * The context of the command that the engine is applying: the current space time, the feature level, and the receiver
- * of the events, side effects and outcomes of blocked requests that the command produces.
+ * The context of the command that the engine is applying: the current time on the space's clock, the space's feature
+ * level, and the receiver of the command's results. These results are events, side effects and the outcomes of blocked
+ * requests.
  */
 public final class ApplyContext {
     private long nowMillis;

@@ -5,8 +5,8 @@ import org.gridspace.server.engine.command.SpaceTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that waits for a lock, or first for a signal on one of the lock's conditions. Confined to the engine
- * thread.
+ * A request that waits to acquire a lock. The request may first wait for a signal on one of the lock's conditions.
+ * Confined to the engine thread.
  */
 public final class BlockedLockRequest {
     private final NamedLock lock;

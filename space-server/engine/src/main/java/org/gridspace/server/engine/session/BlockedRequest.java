@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A read or take request that waits for a matching entry.
  *
- * <p>New entries are matched against the request only while it is active: its session is attached, and the request was
- * sent or retried during the current attachment. If a reconnected client does not retry the request, the client already
- * has an outcome that the space has lost.
+ * <p>New entries are matched against the request only while the request is active: a client is connected to its
+ * session, and has sent or retried the request since it connected. A client that reconnects and does not retry the
+ * request has already received a reply, of which the space has lost its record.
  */
 public final class BlockedRequest extends EntryWatcher {
     private final MatchParameters parameters;

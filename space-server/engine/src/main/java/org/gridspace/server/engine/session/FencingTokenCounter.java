@@ -1,8 +1,9 @@
 package org.gridspace.server.engine.session;
 
 /**
- * Issues increasing fencing tokens. Tokens are derived from the space time, so they keep increasing even if the
- * counter's state is lost. See {@code docs/internals/locks.md}. Confined to the engine thread.
+ * Issues fencing tokens, the increasing numbers that identify each acquisition of a lock. Tokens are derived from the
+ * space's clock, so they keep increasing even if the counter's state is lost. See {@code docs/internals/locks.md}.
+ * Confined to the engine thread.
  */
 public final class FencingTokenCounter {
     /** The space time is shifted left by this many bits, which leaves 1,024 tokens per millisecond. */

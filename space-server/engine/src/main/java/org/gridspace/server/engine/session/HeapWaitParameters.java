@@ -7,7 +7,8 @@ import org.gridspace.vocabulary.heap.HeapStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of a heap step (one request to a shared heap) that are needed to answer the step after it has blocked.
+ * The parameters that the engine keeps while a request to a shared heap (a heap step) is blocked, so that it can reply
+ * later.
  *
  * @param holder the ID under which the garbage collector tracks the requesting process, or 0 if it is not tracked
  * @param epoch the last change of the heap that the process knows

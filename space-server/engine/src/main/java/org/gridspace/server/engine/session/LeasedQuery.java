@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Base class of event registrations and match sets: a list of templates that a session has leased, optionally under a
- * transaction. It ends when its lease expires or its session or transaction ends, except that a registration can
- * outlive its session.
+ * transaction. A query ends when its lease expires or when its session or transaction ends. As an exception, a
+ * registration can outlive its session.
  */
 public abstract class LeasedQuery extends EntryWatcher {
     private final long id;

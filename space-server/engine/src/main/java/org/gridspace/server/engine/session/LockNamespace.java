@@ -5,9 +5,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A namespace of locks, which maps names to locks. There is one namespace for all unscoped sessions, one for each
- * scope, and one for the monitors of each heap. A lock is not visible outside its namespace, and exists only while it
- * is owned or waited for. Confined to the engine thread.
+ * A namespace of locks, which maps names to locks. All ordinary sessions share one namespace. Each scope (such as the
+ * tasks of one job) has its own namespace, as do the monitors of each shared heap. A lock is not visible outside its
+ * namespace, and exists only while it is owned or waited for. Confined to the engine thread.
  */
 public final class LockNamespace {
     private final int maxLocks;

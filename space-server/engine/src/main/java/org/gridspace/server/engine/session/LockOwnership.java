@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One period of ownership of a lock, identified by its fencing token, together with the unfinished operations that the
- * token guards. If a guarded transaction can no longer be aborted when the ownership ends, the ownership lingers: it
- * keeps the lock unavailable until the transaction is decided. Confined to the engine thread.
+ * token guards. When the ownership ends, a guarded transaction may be too far into its commit to be aborted. The lock
+ * then stays unavailable until that transaction has committed or aborted. Confined to the engine thread.
  */
 public final class LockOwnership {
     private final NamedLock lock;

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A query result that a client reads page by page: the matching entries up to a maximum entry ID, in ascending order of
- * ID. The client sends its position with each request. The number of entries that it may still read is computed from
- * two marks, the start of the last page and the start of the next page, so that a request for a page can be retried.
+ * ID. The client sends its position with each request. The match set remembers where the previous page and the next
+ * page start, and computes from these positions how many entries the client may still read. A request for a page can
+ * therefore be retried.
  */
 public final class MatchSet extends LeasedQuery {
     private static final int NO_QUEUE = 0; // new entries are never matched against a match set

@@ -4,8 +4,9 @@ import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.Refusal;
 
 /**
- * Thrown when a scoped session requests something that its scope does not allow. The engine catches it where it checks
- * the commands of scoped sessions, and returns the refusal to the client.
+ * Thrown when a scoped session (the restricted session of a task) requests something that its {@link SessionScope} does
+ * not allow. The engine catches it where it checks the commands of scoped sessions, and returns the refusal to the
+ * client.
  */
 public final class OutOfScopeException extends RuntimeException {
     private static final long serialVersionUID = 1L;

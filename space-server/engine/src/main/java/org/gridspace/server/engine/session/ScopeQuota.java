@@ -7,11 +7,12 @@ import org.gridspace.server.engine.entries.EntryTable;
 import org.gridspace.vocabulary.Refusal;
 
 /**
- * Limits the number and total size of the entries that the sessions of one scope have written and that still exist.
+ * Limits the number and total size of the entries that the sessions of one scope, such as the tasks of one job, have in
+ * the space.
  *
- * <p>Entries that have left the space are deducted lazily, when the quota is exhausted. This scan runs at most every
- * {@value #PAUSE_MILLIS} ms unless it frees many entries, so that a session that keeps writing at the limit cannot
- * overload the space.
+ * <p>Entries that have left the space are deducted lazily, by a scan that starts when the quota is exhausted. The scan
+ * runs at most every {@value #PAUSE_MILLIS} ms unless it frees many entries, so that a session that keeps writing at
+ * the limit cannot overload the space.
  */
 public final class ScopeQuota {
     /** Maximum number of entries. */

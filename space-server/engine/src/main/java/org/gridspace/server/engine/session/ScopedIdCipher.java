@@ -3,7 +3,7 @@ package org.gridspace.server.engine.session;
 import org.gridspace.server.engine.entries.FieldHash;
 
 /**
- * Encrypts and decrypts the entry or transaction IDs that one scoped session sees.
+ * Encrypts and decrypts the entry or transaction IDs that one scoped session (the restricted session of a task) sees.
  *
  * <p>The space issues these IDs sequentially. From two plain IDs, a session could tell how much other sessions did in
  * between, and could guess IDs that it was never given. Each scoped session therefore sees the IDs through its own

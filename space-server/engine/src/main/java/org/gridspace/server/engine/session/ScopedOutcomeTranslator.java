@@ -5,8 +5,8 @@ import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.FoundEntry;
 
 /**
- * Translates the IDs in an outcome into the private IDs that a scoped session sees. Outcomes that are returned
- * unchanged either contain no IDs or are never sent to a scoped session.
+ * Translates the IDs in a command's outcome into the private IDs that a scoped session (the restricted session of a
+ * task) sees. Outcomes that are returned unchanged either contain no IDs or are never sent to a scoped session.
  */
 record ScopedOutcomeTranslator(SessionScope scope) implements Outcome.Visitor<Outcome> {
     @Override

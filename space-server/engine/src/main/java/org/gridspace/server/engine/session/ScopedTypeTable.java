@@ -9,8 +9,9 @@ import org.gridspace.server.engine.entries.TypeNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns private IDs to the entry types that one scoped session has defined or has received entries of. The space's
- * own type IDs would reveal that other types exist.
+ * Assigns private IDs to the entry types that one scoped session (the restricted session of a task) knows. A session
+ * knows the types that it has defined and the types of the entries that it has received. The space's own type IDs would
+ * reveal that other types exist.
  */
 public final class ScopedTypeTable {
     /** Only this many leading fields of a type are indexed, so later fields cannot serve as the scope's field. */

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one client in a space, which outlives the client's connections. It includes the client's blocked
- * requests, transactions and locks, and a receipt for each state-changing request whose outcome the client has not
- * acknowledged.
+ * requests, transactions and locks, and the stored outcome (receipt) of each state-changing request until the client
+ * acknowledges that outcome.
  */
 public final class Session {
     private static final long[] NOT_RESTORABLE = {};

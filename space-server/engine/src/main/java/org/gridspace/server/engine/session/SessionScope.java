@@ -11,9 +11,10 @@ import org.gridspace.server.engine.entries.TypeTree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restricts a scoped session to the entries in which a certain field has a certain value. All IDs that the session
- * sends and receives are private to it (see {@link ScopedIdCipher} and {@link ScopedTypeTable}). {@link #outward} translates
- * the outcomes that the session receives, and {@code ScopedCommandFilter} translates its requests.
+ * Restricts a session, such as that of a task, to the entries in which a certain field has a certain value. Such a
+ * session is called a scoped session. All IDs that the session sends and receives are private to it (see
+ * {@link ScopedIdCipher} and {@link ScopedTypeTable}). {@link #outward} translates the outcomes that the session
+ * receives, and {@code ScopedCommandFilter} translates its requests.
  */
 public final class SessionScope {
     private static final int ENTRY_HALF_BITS = 31;
@@ -168,7 +169,8 @@ public final class SessionScope {
     int outwardType(int typeId) {
         TypeNode type = tree.node(typeId);
         if (type == null) {
-            throw new IllegalStateException("an outcome refers to an unknown entry type");
+            throw new IllegalStateException(
+                    "internal error: the reply to a task's request refers to an unknown entry type");
         }
         return types.numberOf(type);
     }

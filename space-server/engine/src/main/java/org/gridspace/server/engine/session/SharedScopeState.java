@@ -10,8 +10,9 @@ import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 
 /**
- * The state that all scoped sessions of one scope share: the entry types that they have defined, their write quota and
- * their locks. Types are tracked because a space never removes a type.
+ * The state that is common to all sessions of one scope, such as the tasks of one job. It consists of the entry types
+ * that the sessions have defined, their write quota and their locks. Types are tracked because a space never removes a
+ * type.
  */
 public final class SharedScopeState {
     /** Maximum size in bytes of the value of the scope's field. */

@@ -8,8 +8,8 @@ import org.gridspace.server.engine.command.SpaceTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two-phase commit state of a shared transaction: its remote participants and the requests that wait for it to
- * complete.
+ * The two-phase commit state of a shared transaction (one that any session can use): its remote participants and the
+ * requests that wait for it to complete.
  */
 public final class TwoPhaseCommitState {
     private final List<Participant> members = new ArrayList<>();

@@ -5,8 +5,8 @@ import java.util.function.LongPredicate;
 import org.gridspace.server.engine.entries.EntryLockOwner;
 
 /**
- * Holds the entries that a session took but has not acknowledged, while no client is attached to the session. It locks
- * the entries as a transaction would, but is not a transaction.
+ * Holds the entries that a session has taken but not acknowledged, for as long as the session's client is disconnected.
+ * This object locks the entries as a transaction would, but is not a transaction.
  */
 public final class UnconfirmedTakes extends EntryLockOwner {
     private static final long NO_TRANSACTION = 0;

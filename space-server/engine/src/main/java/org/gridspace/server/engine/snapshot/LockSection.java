@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Snapshot section for named locks. Contains the last fencing token of the space and of each scope, the lock ownerships
- * (by token, including ended ones that still block their lock), and the blocked lock requests (in queue order). The
- * namespace of a lock is not stored: it follows from the session that owns the lock or waits for it.
+ * in token order, and the blocked lock requests in queue order. An ownership that has ended is included if it still
+ * keeps others from acquiring the lock. The namespace of a lock is not stored: it follows from the session that owns
+ * the lock or waits for it.
  */
 final class LockSection implements SnapshotSection {
     private static final int LAST = 0;
@@ -238,7 +239,7 @@ final class LockSection implements SnapshotSection {
         }
         RestoreContext.require(
                 session != null || !hold.transactions().isEmpty(),
-                "a lock ownership has neither a session nor a guarded transaction",
+                "a lock is recorded as held, but no session or transaction holds it",
                 source);
         for (long order : source.numbers("waits")) {
             BlockedRequest wait =

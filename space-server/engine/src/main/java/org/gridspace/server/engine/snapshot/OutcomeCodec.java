@@ -10,7 +10,10 @@ import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.TransactionState;
 
-/** Encodes and decodes, for snapshots, the outcomes that sessions store as receipts. */
+/**
+ * Encodes and decodes receipts in snapshots. A receipt is the outcome of a request, which a session stores until the
+ * client acknowledges it.
+ */
 final class OutcomeCodec {
     private static final int FOUND = 1;
     private static final int FOUND_BATCH = 2;

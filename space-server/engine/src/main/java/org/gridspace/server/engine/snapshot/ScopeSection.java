@@ -21,7 +21,10 @@ import org.gridspace.server.engine.session.SharedScopeState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.SpaceState;
 
-/** Snapshot sections for scoped sessions and for the state that all sessions of one scope share. */
+/**
+ * Snapshot sections for scoped sessions (the restricted sessions of tasks) and for the state that all sessions of one
+ * scope share.
+ */
 final class ScopeSection {
     private final List<CapturedScopeState> ledgers = new ArrayList<>();
     private final List<CapturedScopedSession> sessions = new ArrayList<>();

@@ -24,8 +24,8 @@ import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.FoundEntry;
 
 /**
- * Snapshot sections for sessions, their receipts and their unacknowledged events. Includes sessions that have ended but
- * whose registrations are still active.
+ * Snapshot sections for sessions, their stored request outcomes (receipts) and their unacknowledged events. Includes
+ * sessions that have ended but whose registrations are still active.
  */
 final class SessionSection {
     private static final int ATTACHED = 1;

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Removes all sessions, locks, transactions and registrations from a space's state, so that a new space can start with
  * its entries.
  *
- * <p>These belong to clients of the old space, so none of their unfinished work takes effect in the new one:
- * unacknowledged takes, and takes and writes in uncommitted transactions, are undone. Stateless.
+ * <p>The removed state belongs to clients of the old space, so none of their unfinished work takes effect in the new
+ * space. Unacknowledged takes are undone, as are the takes and writes of uncommitted transactions. Stateless.
  */
 public final class ClientStateReset {
     private ClientStateReset() {}

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A registration receives events for entries that are available to everyone and, if it has a transaction, for
  * entries that are available only to that transaction. It ends when its lease expires, its transaction ends or its
- * session is closed. From feature level 2 on, it outlives a session that ends without being closed: it stays active,
- * and its events are queued for a session that inherits it.
+ * session is closed. From feature level 2 on, a registration outlives a session that ends without being closed. The
+ * registration stays active, and its events are queued for a later session that inherits the registration.
  */
 public final class EventRegistrationManager {
     private static final EventKind[] KINDS = EventKind.values();

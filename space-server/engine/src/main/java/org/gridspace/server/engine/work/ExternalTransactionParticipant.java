@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets the space participate in transactions that external managers coordinate (Jini Transaction Specification, TX.2).
  *
- * <p>The space joins a transaction before the first request that uses it, votes, carries out the manager's decision,
- * and polls the manager in case no decision arrives. The entries of a prepared transaction stay locked until its
- * manager reports the result. A transaction that is not prepared is aborted if its manager is unreachable for too long.
+ * <p>The space joins a transaction before the first request that uses it. The space later votes on the commit and
+ * carries out the manager's decision. It also polls the manager for the transaction's state, in case no decision
+ * arrives. The entries of a prepared transaction stay locked until its manager reports the result. A transaction that
+ * is not prepared is aborted if its manager is unreachable for too long.
  */
 public final class ExternalTransactionParticipant implements Transaction.CommitProtocol {
     /**
@@ -310,7 +311,8 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
     private static ExternalTransaction part(Transaction transaction) {
         ExternalTransaction part = transaction.external();
         if (part == null) {
-            throw new IllegalStateException("the transaction is not an external transaction");
+            throw new IllegalStateException(
+                    "internal error: a transaction of the space is treated as one of an external transaction manager");
         }
         return part;
     }

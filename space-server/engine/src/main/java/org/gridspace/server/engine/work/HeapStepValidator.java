@@ -19,10 +19,13 @@ import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapGcAction;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapStep;
-import org.gridspace.vocabulary.heap.SharedType;
+import org.gridspace.vocabulary.heap.SharedClassDescriptor;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether a heap step can be applied, before any part of it is applied. Each instance checks one step. */
+/**
+ * Validates one atomic operation on shared objects (a {@link HeapStep}) before the engine applies it, so that an invalid
+ * operation changes nothing. Each instance validates one operation.
+ */
 final class HeapStepValidator {
     private static final int MAX_NAMES_IN_MESSAGE = 10;
 
@@ -171,7 +174,7 @@ final class HeapStepValidator {
             SharedHeap its = monitor.names().heap();
             if (its != null && names.size() < MAX_NAMES_IN_MESSAGE) {
                 HeapNode node = its.nodes().get(SharedHeap.nodeOf(monitor));
-                names.add(node == null ? "the new " + its.name() : SharedType.className(node.type()));
+                names.add(node == null ? "the new " + its.name() : SharedClassDescriptor.className(node.type()));
             }
         }
         return String.join(", ", names);

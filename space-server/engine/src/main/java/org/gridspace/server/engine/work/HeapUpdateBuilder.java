@@ -16,7 +16,10 @@ import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapStep;
 
-/** Builds the heap update that a session receives in reply to a heap step. Each instance builds one reply. */
+/**
+ * Builds the update that brings a client's copy of a shared heap up to date. The client receives the update in the
+ * reply to a heap request (a step). Each instance builds one reply.
+ */
 final class HeapUpdateBuilder {
     /**
      * Limits the node content that is scanned for one reply to this multiple of the reply's size limit. Further nodes

@@ -11,12 +11,13 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 
 /**
- * Updates the state of a space when a new leader term starts, a session detaches or the feature level rises.
+ * Updates the state of a space when a new leader starts its term, a session loses its connection or the feature level
+ * rises.
  *
  * <p>Clients cannot renew leases while there is no leader, so a new term extends the leases of sessions, heaps and the
- * active transactions that this space manages. That includes shared transactions: they belong to no session, but their
- * owners can also renew them only through this space. Transactions that are voting, decided or prepared follow their
- * commit protocol instead. Entries, registrations, match sets and blocked requests expire by space time, regardless of
+ * active transactions that this space manages. That includes shared transactions: they belong to no session, but they
+ * too can be renewed only through this space. Transactions that are voting, decided or prepared follow their commit
+ * protocol instead. Entries, registrations, match sets and blocked requests expire by the space's clock, regardless of
  * leader changes.
  */
 public final class LeaderTermHandler {

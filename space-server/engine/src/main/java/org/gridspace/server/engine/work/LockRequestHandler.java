@@ -31,9 +31,9 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles lock and condition requests. When a lock ownership ends, undoes the unfinished operations that its fencing
- * token guarded and grants the lock to the next waiting request. See {@code docs/internals/locks.md}. Confined to the
- * engine thread.
+ * Handles requests that use locks and their condition variables. When an owner releases or loses a lock, this class
+ * undoes the unfinished operations that the owner's fencing token guarded, and grants the lock to the next waiting
+ * request. See {@code docs/internals/locks.md}. Confined to the engine thread.
  */
 public final class LockRequestHandler implements OperationHandlers.Locks<Session, Outcome> {
     /** Maximum number of locks of unscoped sessions that can be owned or waited for at the same time. */
@@ -251,7 +251,7 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
         TypeNode type = types.define(LockTokenEntries.TYPE);
         if (type == null) {
             throw new IllegalStateException(
-                    "a lock is being granted, but the entry type for lock tokens is not defined");
+                    "internal error: a lock is being granted, but the entry type for lock tokens is not defined");
         }
         byte[] fields = LockTokenEntries.fields(lock.name(), token);
         long id = store.insert(new NewEntry(type.id(), fields, SpaceTime.NEVER), context.nowMillis());

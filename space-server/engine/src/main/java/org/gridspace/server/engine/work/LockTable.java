@@ -26,9 +26,9 @@ import org.gridspace.wire.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the owners and waiting requests of all locks and heap monitors. Ending an ownership or freeing a lock is only
- * recorded here; {@link LockRequestHandler#processPendingChanges} processes the consequences later in the same command. Confined to the engine
- * thread.
+ * Tracks the owners and waiting requests of all locks and heap monitors. When an ownership ends or a lock becomes free,
+ * this class only records the change; {@link LockRequestHandler#processPendingChanges} processes the consequences later
+ * in the same command. Confined to the engine thread.
  */
 public final class LockTable implements DeadlineQueue.DeadlineSource {
     private final ApplyContext context;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers read-only commands directly from the current state. Because they do not change the replicated state, these
- * commands need not be logged, and their answers need not be the same on every replica.
+ * commands need not be appended to the command log, and their answers need not be the same on every replica.
  */
 public final class ReadOnlyCommandHandler {
     private final TypeTree types;

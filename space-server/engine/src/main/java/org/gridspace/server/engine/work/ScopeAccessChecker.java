@@ -23,9 +23,10 @@ import org.gridspace.wire.LeaseKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the types, transactions, entries and leases that a scoped session refers to, and translates their private IDs
- * into the space's IDs. Anything outside the scope causes an {@link OutOfScopeException}. The refusal is the same as for an
- * object that does not exist, so the session cannot detect the types, transactions or leases of others.
+ * Checks the types, transactions, entries and leases that a scoped session (the restricted session of a task) refers
+ * to, and translates their private IDs into the space's IDs. Anything outside the scope causes an
+ * {@link OutOfScopeException}. The refusal is the same as for an object that does not exist, so the session cannot
+ * detect the types, transactions or leases of others.
  */
 public final class ScopeAccessChecker {
     private final Session session;
@@ -129,7 +130,8 @@ public final class ScopeAccessChecker {
             return committed.entryIds();
         }
         throw new IllegalStateException(
-                "cannot charge written entries to the scope quota; unexpected outcome type: " + outcome.getClass());
+                "internal error: cannot count a task's written entries against its job's limit, because the write has the unexpected outcome "
+                        + outcome.getClass());
     }
 
     /** Translates the private ID of a leased entry or transaction into the space's ID. */

@@ -27,8 +27,8 @@ import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Request;
 
 /**
- * Opens scoped sessions, and limits the resources that the sessions of one scope can consume permanently, such as entry
- * types.
+ * Opens scoped sessions, which are the restricted sessions of tasks. Also limits the resources, such as entry types,
+ * that the sessions of one scope (the tasks of one job) can consume permanently.
  */
 public final class ScopeManager {
     /** Maximum number of scoped sessions that one session can have open. */

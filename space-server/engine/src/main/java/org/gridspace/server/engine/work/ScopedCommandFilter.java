@@ -12,8 +12,9 @@ import org.gridspace.wire.Operation;
 import org.gridspace.wire.OperationHandlers;
 
 /**
- * Checks and translates every command of a scoped session before it is applied. The checks are visitors, so a new
- * command does not compile until it is explicitly allowed or refused here.
+ * Checks every command of a scoped session (the restricted session of a task) and translates the command's IDs before
+ * the command is applied. The checks use the visitor pattern, so a new type of command causes a compile error until it
+ * is explicitly allowed or refused here.
  */
 public final class ScopedCommandFilter {
     /** Maximum number of transactions of one scoped session. */

@@ -16,9 +16,10 @@ import org.gridspace.wire.OperationHandlers;
 import org.gridspace.wire.Request;
 
 /**
- * Decides which requests a scoped session may make. Every request passes through this class before it is applied. An
- * allowed request is returned with the space's own IDs and with limited lease durations; any other request causes an
- * {@link OutOfScopeException}. {@link ScopeAccessChecker} performs the translation.
+ * Decides which requests a scoped session (the restricted session of a task) may make. Every request passes through
+ * this class before it is applied. An allowed request is returned with the space's own IDs and with limited lease
+ * durations; any other request causes an {@link OutOfScopeException}. {@link ScopeAccessChecker} translates the
+ * session's private IDs into the space's IDs.
  */
 final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChecker, Operation> {
     @Override

@@ -17,8 +17,8 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies each request of a session at most once. Dispatches the request to the handler for its family, and stores the
- * outcome as a receipt, so that a retry gets the same outcome and has no second effect.
+ * Applies each request of a session at most once. Dispatches the request to the handler for that kind of request, and
+ * stores the outcome as a receipt, so that a retry gets the same outcome and has no second effect.
  */
 public final class SessionRequestDispatcher {
     private final OperationHandlers<Session, Outcome> handlers;

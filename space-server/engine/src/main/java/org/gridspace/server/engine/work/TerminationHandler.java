@@ -23,7 +23,8 @@ import org.gridspace.vocabulary.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends transactions, sessions and entries by commit, abort, close or expiry, and releases everything that they held.
+ * Ends transactions, sessions and entries when they are committed, aborted or closed, or when they expire. Releases
+ * everything that they held.
  */
 public final class TerminationHandler {
     private final EntryStore store;

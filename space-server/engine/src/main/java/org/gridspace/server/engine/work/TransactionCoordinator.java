@@ -17,9 +17,9 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits and aborts the space's shared transactions, using two-phase commit if they have remote participants. This
- * implements the space's role as a transaction manager (Jini Transaction Specification, TX.2). The space itself does
- * not vote, because the decision is made in its own engine.
+ * Commits and aborts the space's shared transactions, which any session can use. Uses two-phase commit if a transaction
+ * has remote participants. This class implements the space's role as a transaction manager (Jini Transaction
+ * Specification, TX.2). The space itself does not vote, because the decision is made in its own engine.
  */
 final class TransactionCoordinator implements Transaction.CommitProtocol {
     /**
@@ -324,7 +324,8 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
     private static TwoPhaseCommitState commitState(Transaction transaction) {
         TwoPhaseCommitState commitState = transaction.commitState();
         if (commitState == null) {
-            throw new IllegalStateException("the transaction has no two-phase commit state");
+            throw new IllegalStateException(
+                    "internal error: two-phase commit was applied to a transaction that does not use it");
         }
         return commitState;
     }

@@ -13,10 +13,10 @@ import org.gridspace.vocabulary.FoundEntry;
 /**
  * Manages the entries that sessions took without a transaction and have not acknowledged.
  *
- * <p>While a client is attached, such an entry counts as removed, because the client is about to acknowledge it. While
- * no client is attached, it is unknown whether the entry will be returned, so all queries, reads and blocked requests
- * treat it as if a transaction had taken it. This lasts until the client reconnects and acknowledges the take, or the
- * session ends.
+ * <p>While the session's client is connected, such an entry counts as removed, because the client is about to
+ * acknowledge the take. While the client is disconnected, the entry may still return to the space, so all queries,
+ * reads and blocked requests treat the entry as if a transaction had taken it. The entry stays in that state until the
+ * client reconnects and acknowledges the take, or the session ends.
  */
 public final class UnconfirmedTakeManager {
     private final EntryStore store;

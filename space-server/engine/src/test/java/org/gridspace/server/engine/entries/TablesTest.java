@@ -112,7 +112,7 @@ class TablesTest {
     @ValueSource(ints = {1, 2, 3})
     void slots_atRandom_keepWhatTheyAreGivenAndStaySmall(int seed) {
         var random = new Random(seed);
-        var slots = new SlotTable<String>();
+        var slots = new IntKeyedObjectTable<String>();
         var expected = new TreeMap<Integer, String>();
         int most = 0;
         for (int step = 0; step < STEPS; step++) {

@@ -47,8 +47,8 @@ public final class AcknowledgedIndexFile implements AutoCloseable {
         if (index.isEmpty() && Files.exists(file)) {
             LOG.log(
                     Level.WARNING,
-                    file + " is damaged; the log is used as it is, but entries"
-                            + " missing from its end cannot be detected");
+                    file + " is damaged; the space starts from its log as it is, but recent writes that are"
+                            + " missing from the log cannot be detected");
         }
         return index.orElse(-1);
     }

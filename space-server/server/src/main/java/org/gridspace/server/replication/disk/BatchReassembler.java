@@ -7,8 +7,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reassembles batches that were split across several log entries. If a leader failed before writing the last part,
- * every replica discards the incomplete batch at the same entry. Confined to the thread that reads the log.
+ * Reassembles batches of commands that were split across several log entries. If a leader failed before writing the
+ * last part, every replica discards the incomplete batch at the same entry. Confined to the thread that reads the log.
  */
 public final class BatchReassembler {
     private final List<LogEntryFormat.BatchPart> parts = new ArrayList<>();
@@ -25,7 +25,8 @@ public final class BatchReassembler {
             parts.clear();
         }
         if (parts.isEmpty() && part.part() != 0) {
-            throw new IOException("part " + part.part() + " of a batch is not preceded by the earlier parts");
+            throw new IOException("part " + part.part()
+                    + " of a batch of commands is in the space's log, but the earlier parts are missing");
         }
         parts.add(part);
         if (!part.isLast()) {

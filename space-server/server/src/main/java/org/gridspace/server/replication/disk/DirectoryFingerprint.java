@@ -10,13 +10,14 @@ import java.util.regex.Pattern;
 
 /**
  * Distinguishes a host's data directory from its copies, using the file {@code mark}. The file stores the start count,
- * the directory's path and the file's own inode number; its change time is stored in another file. A copy preserves
- * neither the inode number nor the change time, while a renamed directory preserves both. Both must differ for a
- * directory to count as a copy, because some file systems renumber inodes on every mount, and changing the owner
- * updates the change time. Immutable.
+ * the directory's path and the file's own inode number; the file's change time is stored in another file. A copy
+ * preserves neither the inode number nor the change time, while a renamed directory preserves both. A directory counts
+ * as a copy only if both values have changed, because some file systems renumber inodes on every mount, and changing
+ * the owner updates the change time. Immutable.
  *
  * @param starts the number of times a host has started on the directory
- * @param copies the number of starts at which the directory was found to be a copy; lower in the original
+ * @param copies the number of starts at which the directory was found to be a copy; the original directory has a lower
+ *     number than its copy
  * @param place the directory's path at the last start
  * @param address the {@code HOST:PORT} at which other hosts reached the host at the last start
  * @param changed the file's change time (ctime)
@@ -54,7 +55,7 @@ public record DirectoryFingerprint(
     }
 
     private static StorageDamagedException damaged(Path file) {
-        return new StorageDamagedException(file, "the host's start count cannot be read");
+        return new StorageDamagedException(file, "the counter of this host's starts cannot be read");
     }
 
     /** Writes a new fingerprint with the given start count. */

@@ -22,9 +22,9 @@ import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.vocabulary.HostPort;
 
 /**
- * Manages a host's data directory, which only one process may use at a time. It records the host's ID and port, the
- * spaces that have been destroyed, and the replicas that are doubtful, which means that they may be missing their most
- * recent entries.
+ * Manages a host's data directory, which only one process may use at a time. The directory records the host's ID and
+ * port, the spaces that have been destroyed, and the replicas that are doubtful. A doubtful replica may be missing its
+ * most recent log entries.
  *
  * <pre>
  * lock                      locked by the process that uses the directory; contains its process ID
@@ -274,13 +274,13 @@ public final class HostDirectory implements AutoCloseable {
         try {
             known = AtomicPropertiesFile.read(file);
         } catch (IllegalArgumentException e) {
-            throw new StorageDamagedException(file, "the list of members cannot be read");
+            throw new StorageDamagedException(file, "the list of the space's replica hosts cannot be read");
         }
         List<HostPeer> members = new ArrayList<>();
         for (String member : known.stringPropertyNames()) {
             String[] places = known.getProperty(member).split(" ", 2);
             if (places.length != 2) {
-                throw new StorageDamagedException(file, "the addresses of the members cannot be read");
+                throw new StorageDamagedException(file, "the addresses of the space's replica hosts cannot be read");
             }
             members.add(new HostPeer(member, places[0], places[1]));
         }

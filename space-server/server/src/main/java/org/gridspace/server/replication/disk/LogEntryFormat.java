@@ -85,12 +85,12 @@ public final class LogEntryFormat {
     /** Parses an entry for which {@link #isPart} returned true. */
     static BatchPart part(ByteString entry) throws IOException {
         if (entry.size() < PART_HEADER) {
-            throw new IOException("the header of a batch part is truncated");
+            throw new IOException("malformed log entry: the header of a batch part is truncated");
         }
         ByteBuffer in = entry.substring(0, PART_HEADER).asReadOnlyByteBuffer().position(2);
         var part = new BatchPart(in.getLong(), in.getLong(), in.getInt(), in.getInt(), entry.substring(PART_HEADER));
         if (part.part < 0 || part.part >= part.parts) {
-            throw new IOException("invalid batch part number " + part.part + " of " + part.parts);
+            throw new IOException("malformed log entry: invalid batch part number " + part.part + " of " + part.parts);
         }
         return part;
     }
@@ -118,7 +118,7 @@ public final class LogEntryFormat {
             }
             return batch;
         } catch (BufferUnderflowException e) {
-            throw new IOException("a batch of commands is truncated", e);
+            throw new IOException("malformed log entry: a batch of commands is truncated", e);
         }
     }
 

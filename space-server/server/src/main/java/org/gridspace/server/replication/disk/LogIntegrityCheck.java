@@ -9,8 +9,8 @@ import org.gridspace.server.replication.peers.Voters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines how much of a space's log is usable, which is the gapless sequence of entries after the snapshot. Entries
- * that the snapshot covers may be damaged or missing. Changes no files. Confined to one thread.
+ * Determines how much of a space's log is usable. The usable part is the gapless sequence of entries after the
+ * snapshot. Entries that the snapshot covers may be damaged or missing. Changes no files. Confined to one thread.
  */
 final class LogIntegrityCheck {
     private final Path directory;

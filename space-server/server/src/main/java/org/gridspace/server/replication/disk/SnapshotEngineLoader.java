@@ -6,8 +6,8 @@ import org.gridspace.server.engine.SpaceEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds an engine from a snapshot while the file is being verified, so that the file is read only once. May be called
- * on any thread, and with damaged data.
+ * Builds an engine from a snapshot while the snapshot file's checksum is being verified, so that the file is read only
+ * once. May be called on any thread, and with damaged data.
  */
 @FunctionalInterface
 public interface SnapshotEngineLoader {

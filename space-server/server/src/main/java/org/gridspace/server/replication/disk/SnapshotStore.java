@@ -19,10 +19,10 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the snapshots of one space. The two newest snapshots and the log since the older one are retained. If the
- * newest is damaged, the state can then be recovered from the older one and the log, and a follower that lags by less
- * than one snapshot interval needs no snapshot. {@link #getLatestSnapshot} only reads a field, because Ratis calls it
- * for every request. Thread-safe.
+ * Stores the snapshots of one space. The two newest snapshots are retained, together with the log entries after the
+ * older of the two. If the newest is damaged, the state can then be recovered from the older snapshot and the log. In
+ * addition, a follower that lags by less than one snapshot interval can catch up from the log alone.
+ * {@link #getLatestSnapshot} only reads a field, because Ratis calls it for every request. Thread-safe.
  */
 public final class SnapshotStore implements StateMachineStorage {
     private static final Logger LOG = System.getLogger(SnapshotStore.class.getName());

@@ -34,7 +34,7 @@ public final class SpaceStorageInitializer {
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder()
                         .addPeers(self.toRaft(0, RaftPeerRole.FOLLOWER).getRaftPeerProto()))
                 .build();
-        new MembersFile(current).begin(members);
+        new RaftMembersFileBackup(current).begin(members);
         AtomicPropertiesFile.write(current, StorageCheck.META, vote);
         DirectorySync.force(directory);
     }

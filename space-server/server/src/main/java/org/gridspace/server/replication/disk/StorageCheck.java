@@ -16,9 +16,9 @@ import org.gridspace.server.replication.peers.Voters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the files of a space before Ratis opens them: the term and vote, the members, the snapshots, and that the
- * log has no gap between the snapshot and the last acknowledged entry. The check changes no files; {@link #repair}
- * repairs them so that Ratis can read them. Confined to one thread.
+ * Verifies the files of a space before the Raft library, Ratis, opens them. Checks the Raft term and vote, the list of
+ * replica hosts and the snapshots. Also checks that the log has no gap between the snapshot and the last acknowledged
+ * entry. The check changes no files; {@link #repair} repairs them so that Ratis can read them. Confined to one thread.
  */
 public final class StorageCheck {
     private static final Logger LOG = System.getLogger(StorageCheck.class.getName());
@@ -40,10 +40,11 @@ public final class StorageCheck {
         this.term = term();
         this.whole = SnapshotStore.newest(directory.resolve("sm"), reader);
         this.snapshot = whole == null ? null : whole.file();
-        Voters decided = new MembersFile(current).voters();
+        Voters decided = new RaftMembersFileBackup(current).voters();
         if (snapshot != null && decided.hosts().isEmpty()) {
             throw new StorageDamagedException(
-                    current.resolve(MembersFile.NAME), "the list of members is missing although a snapshot exists");
+                    current.resolve(RaftMembersFileBackup.NAME),
+                    "the list of replica hosts is missing although a snapshot exists");
         }
         LogEnd from =
                 snapshot == null ? new LogEnd(0, -1, decided) : new LogEnd(snapshot.term(), snapshot.index(), decided);
@@ -70,7 +71,7 @@ public final class StorageCheck {
      * @throws StorageDamagedException if they cannot be read
      */
     public static List<HostPeer> voters(Path directory) throws IOException {
-        return new MembersFile(directory.resolve(CURRENT)).voters().hosts();
+        return new RaftMembersFileBackup(directory.resolve(CURRENT)).voters().hosts();
     }
 
     private long term() throws IOException {
@@ -79,7 +80,7 @@ public final class StorageCheck {
             Properties known = AtomicPropertiesFile.read(file);
             return known.getProperty("votedFor") == null ? UNKNOWN : Long.parseLong(known.getProperty("term"));
         } catch (IllegalArgumentException e) {
-            LOG.log(Level.DEBUG, file + " does not contain a valid term and vote", e);
+            LOG.log(Level.DEBUG, file + " does not contain a valid Raft election term and vote", e);
             return UNKNOWN;
         }
     }
@@ -127,7 +128,7 @@ public final class StorageCheck {
                 loss.text() + ". " + StorageDamagedException.RESTORE_ADVICE + ", or start with --accept-loss to "
                         + (last().index() < 0
                                 ? "continue with an empty space"
-                                : "discard all changes after entry " + last().index() + moment()));
+                                : "discard all changes after log entry " + last().index() + moment()));
     }
 
     private String moment() throws IOException {
@@ -154,7 +155,7 @@ public final class StorageCheck {
                     log.contents().get(log.contents().size() - 1);
             LOG.log(
                     Level.WARNING,
-                    content.segment().path() + ": discarding an incomplete entry after entry " + last().index()
+                    content.segment().path() + ": discarding an incomplete log entry after log entry " + last().index()
                             + " at offset " + content.end()
                             + ". It was being written when the process exited. No acknowledged data is lost"
                             + " unless the machine crashed or the file was damaged later");
@@ -164,7 +165,7 @@ public final class StorageCheck {
             AcknowledgedIndexFile.resetTo(directory, last().index());
             LOG.log(Level.WARNING, "the unusable log files are preserved in " + lostDirectory);
         }
-        new MembersFile(current).repair();
+        new RaftMembersFileBackup(current).repair();
         repairVote();
     }
 

@@ -5,8 +5,8 @@ import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.peers.HostPeer;
 
 /**
- * Raises the feature level of a space that this host leads, and checks that new members support the level. The level is
- * never raised while a member is being added. Confined to the space's thread.
+ * Raises the feature level of a space that this host leads, and checks that new replica hosts support the level. The
+ * level is never raised while a replica host is being added. Confined to the space's thread.
  */
 final class FeatureLevelUpgrade {
     private final CommandLog.Replica replica;

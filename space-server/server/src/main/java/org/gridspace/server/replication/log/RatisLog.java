@@ -226,7 +226,7 @@ public final class RatisLog implements CommandLog {
                             }
                         });
             } catch (IOException | RuntimeException e) {
-                LOG.log(Level.DEBUG, "space " + space + ": Ratis rejected a batch of commands", e);
+                LOG.log(Level.DEBUG, "space " + space + ": the Raft library (Ratis) rejected a batch of commands", e);
                 onUnknownOutcome(batch.epoch(), batch.isMarker());
                 return;
             }
@@ -292,7 +292,8 @@ public final class RatisLog implements CommandLog {
         if (leads || marker) {
             LOG.log(
                     Level.INFO,
-                    "space " + space + ": this replica stops serving until the outcome of pending commands is known");
+                    "space " + space
+                            + ": this replica stops serving clients until it knows whether its pending writes were committed");
             follow();
             host.after(CHECK_MILLIS, () -> execute(this::leadAgain, () -> {}));
         }

@@ -31,13 +31,13 @@ import org.gridspace.server.replication.disk.AcknowledgedIndexFile;
 import org.gridspace.server.replication.disk.BatchReassembler;
 import org.gridspace.server.replication.disk.LogBatch;
 import org.gridspace.server.replication.disk.LogEntryFormat;
-import org.gridspace.server.replication.disk.MembersFile;
+import org.gridspace.server.replication.disk.RaftMembersFileBackup;
 import org.gridspace.server.replication.disk.SnapshotFile;
 import org.gridspace.server.replication.disk.SnapshotStore;
 import org.gridspace.server.replication.disk.StorageCheck;
 import org.gridspace.server.replication.disk.VerifiedSnapshot;
 import org.gridspace.server.replication.ratis.FsyncBacklogLimiter;
-import org.gridspace.server.replication.ratis.LatchedSignal;
+import org.gridspace.server.replication.ratis.LogApplierWakeUpSignal;
 import org.gridspace.server.replication.ratis.LogWorkerStopper;
 import org.gridspace.server.replication.ratis.SegmentDirectorySync;
 import org.gridspace.server.replication.ratis.VoteFile;
@@ -139,7 +139,9 @@ public final class SpaceStateMachine extends BaseStateMachine
                     .setStateMachine(this)
                     .setClientRequest(request)
                     .build();
-            return refused.setException(new IOException("only the replica itself may write to its log"));
+            return refused.setException(
+                    new IOException(
+                            "a remote write to the space's Raft log was refused: only the replica itself may write to its log"));
         }
         return TransactionContext.newBuilder()
                 .setStateMachine(this)
@@ -232,11 +234,12 @@ public final class SpaceStateMachine extends BaseStateMachine
 
     private void takeOverSignal() {
         try {
-            LatchedSignal.install(getServer().join().getDivision(getGroupId()));
+            LogApplierWakeUpSignal.install(getServer().join().getDivision(getGroupId()));
         } catch (IOException e) {
             LOG.log(
                     Level.DEBUG,
-                    "space " + log.space() + " is closing; skipping the replacement of the Ratis wake-up signal",
+                    "space " + log.space()
+                            + " is closing, so the optimization that reduces its idle CPU use is not installed",
                     e);
         }
     }
@@ -266,8 +269,9 @@ public final class SpaceStateMachine extends BaseStateMachine
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
         try {
-            log.recordMembers(new MembersFile(snapshotStore.directory().resolveSibling(StorageCheck.CURRENT))
-                    .verifyWritten(index));
+            log.recordMembers(
+                    new RaftMembersFileBackup(snapshotStore.directory().resolveSibling(StorageCheck.CURRENT))
+                            .verifyWritten(index));
         } catch (IOException e) {
             onWriteFailure(e);
         }
@@ -341,7 +345,10 @@ public final class SpaceStateMachine extends BaseStateMachine
                 mark.close();
             }
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "space " + log.space() + ": cannot close the file of the acknowledged index", e);
+            LOG.log(
+                    Level.DEBUG,
+                    "space " + log.space() + ": cannot close the file that records the last acknowledged log entry",
+                    e);
         }
     }
 

@@ -41,7 +41,7 @@ public record HostPeer(String id, String address, String clients) {
         try {
             return HostPort.parse(place).toString();
         } catch (IllegalArgumentException e) {
-            throw new IOException("invalid host address", e);
+            throw new IOException("the address of a replica host is invalid", e);
         }
     }
 

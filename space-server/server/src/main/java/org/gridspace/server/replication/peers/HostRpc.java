@@ -16,8 +16,8 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +43,9 @@ public final class HostRpc {
         this.tls = tls;
     }
 
-    /** Creates a client with this process's credentials, for a command that sends a single request. */
-    static HostRpc ofProcess() {
-        MemberCredentials keys = ProcessCredentials.ofProcess();
+    /** Creates a client with the given identity, for a command that sends a single request. */
+    static HostRpc of(Identity identity) {
+        MemberCredentials keys = identity.credentials();
         if (keys != null && !keys.member().serves()) {
             throw new PolicyDenied(
                     keys.member() + " may not query hosts about their replicas; that requires the role host or admin");

@@ -29,9 +29,9 @@ import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides mutual TLS between hosts, for Ratis and for {@link HostRpc}. Both sides must be members that may act as
- * hosts. When a member is revoked, nothing more is sent on its existing connections, and its messages are rejected.
- * Thread-safe.
+ * Provides mutual TLS between hosts, for Ratis and for {@link HostRpc}. Both sides must be grid members that are
+ * allowed to act as hosts. When a member is revoked, nothing more is sent on its existing connections, and its messages
+ * are rejected. Thread-safe.
  */
 public final class HostTls implements ServerInterceptor {
     private final MemberCredentials keys;

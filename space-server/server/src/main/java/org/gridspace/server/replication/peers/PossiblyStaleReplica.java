@@ -7,8 +7,8 @@ import java.util.Map;
 /**
  * A replica that may be missing its most recent entries, because the machine crashed before they were synced or the
  * directory is out of date. It must not vote, because it could help to form a majority that lacks acknowledged entries.
- * It stays closed until the leader rebuilds it or, if too many hosts crashed for a leader to be elected, until all
- * members have responded. Immutable.
+ * The replica stays closed until the leader rebuilds it. If so many hosts crashed that no leader can be elected, the
+ * replica stays closed until all replica hosts of the space have responded. Immutable.
  *
  * @param members all voting members, including this host
  * @param self the ID of this host

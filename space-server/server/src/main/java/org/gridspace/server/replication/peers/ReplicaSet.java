@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.gridspace.keys.Identity;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,8 +69,8 @@ public record ReplicaSet(HostPeer leader, List<FollowerStatus> followers, int le
      * @param timeout the maximum time to wait for the reply
      * @throws IOException if the host does not respond or is not the leader
      */
-    public static ReplicaSet of(UUID space, String address, Duration timeout) throws IOException {
-        return HostRpc.ofProcess().replicaSet(address, new Request(space, null), timeout);
+    public static ReplicaSet of(UUID space, String address, Duration timeout, Identity identity) throws IOException {
+        return HostRpc.of(identity).replicaSet(address, new Request(space, null), timeout);
     }
 
     /**
@@ -78,8 +79,9 @@ public record ReplicaSet(HostPeer leader, List<FollowerStatus> followers, int le
      * @throws IOException if the host does not respond or is not the leader, or the change fails; the message gives the
      *     reason
      */
-    public static ReplicaSet replace(UUID space, String address, String leaver, HostPeer newcomer) throws IOException {
-        return HostRpc.ofProcess()
+    public static ReplicaSet replace(UUID space, String address, String leaver, HostPeer newcomer, Identity identity)
+            throws IOException {
+        return HostRpc.of(identity)
                 .replicaSet(address, new Request(space, new Change(leaver, newcomer)), CHANGE_TIMEOUT);
     }
 

@@ -8,8 +8,10 @@ import java.io.IOException;
  * The status of a host's replica of a space, as reported to other hosts. Immutable.
  *
  * @param state the state of the replica
- * @param term the term of the last entry, if the replica is doubtful or not yet confirmed
- * @param index the index of the last entry, if the replica is doubtful, is not yet confirmed, or reports its progress
+ * @param term the term of the last log entry, if the replica may be missing entries or other hosts have not yet
+ *     confirmed that it is complete
+ * @param index the index of the last log entry; set whenever {@code term} is set, and when the replica reports its
+ *     progress
  */
 public record ReplicaStatus(State state, long term, long index) implements Comparable<ReplicaStatus> {
 

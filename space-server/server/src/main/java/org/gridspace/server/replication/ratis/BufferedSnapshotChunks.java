@@ -11,8 +11,8 @@ import org.apache.ratis.util.SizeInBytes;
 
 /**
  * Iterates over the chunks of a snapshot that is being sent to another host, storing their bytes in one ring buffer.
- * Ratis requests another chunk only when all but the last {@value #MAX_UNACKNOWLEDGED} have been acknowledged, so overwritten
- * data is no longer in use.
+ * Ratis requests another chunk only when all but the last {@value #MAX_UNACKNOWLEDGED} chunks have been acknowledged,
+ * so overwritten data is no longer in use.
  */
 public final class BufferedSnapshotChunks implements Iterable<InstallSnapshotRequestProto> {
     static final int MAX_UNACKNOWLEDGED = 8;

@@ -9,9 +9,9 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
 /**
- * Sends the log to a follower, or a snapshot if the log does not reach back far enough. Ratis 3.3.0 retains each
- * snapshot chunk until its reply timeout expires, which on a fast network means the whole snapshot. All chunks
- * therefore share {@link BufferedSnapshotChunks one buffer}. Confined to its own thread.
+ * Sends the log to a follower, or a snapshot if the log no longer has the entries that the follower needs. Ratis 3.3.0
+ * retains each snapshot chunk until its reply timeout expires, so on a fast network it would keep the whole snapshot in
+ * memory. All chunks therefore share {@link BufferedSnapshotChunks one buffer}. Confined to its own thread.
  */
 final class FollowerAppender extends GrpcLogAppender {
     /** The buffer, reused if a transfer is retried. It is collected once Ratis has released the last chunk. */

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits the number of pending disk syncs under {@code Durability.ASYNC}. Ratis queues one sync per batch without a
  * limit, and waits for all of them at the end of a log segment, which takes many seconds if batches arrive faster than
- * the disk can sync. With this class, the log thread waits for at most {@value #MAX_PENDING_SYNCS} syncs. The queue is private and
- * is found by reflection; if a Ratis version lacks it, there is no limit and a warning is logged. Confined to the log
- * thread.
+ * the disk can sync. With this class, the log thread waits for at most {@value #MAX_PENDING_SYNCS} syncs. Ratis's sync
+ * queue is private and is found by reflection; if a Ratis version lacks the queue, there is no limit and a warning is
+ * logged. Confined to the log thread.
  */
 public final class FsyncBacklogLimiter implements StateMachine.DataApi {
     private static final Logger LOG = System.getLogger(FsyncBacklogLimiter.class.getName());

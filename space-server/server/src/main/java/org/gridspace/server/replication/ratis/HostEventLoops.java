@@ -8,8 +8,8 @@ import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.util.NettyUtils;
 
 /**
- * Provides the Netty event loops for a host's replication port. Ratis would create equivalent ones, but waits for a
- * quiet period of two seconds when it stops them, which delays closing the host.
+ * Provides the Netty event loops for a host's replication port. Ratis could create equivalent event loops itself, but
+ * it waits for a quiet period of two seconds when it stops them. That wait would delay closing the host.
  */
 public final class HostEventLoops implements GrpcServices.Customizer, AutoCloseable {
     private static final int WORKERS = 2;

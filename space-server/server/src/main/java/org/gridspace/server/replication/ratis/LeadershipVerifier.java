@@ -15,10 +15,11 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Verifies that a replica is still the leader, by waiting until a majority has answered a message sent after the
- * request. Electing another leader needs an overlapping majority, and a member that answered this leader had not yet
- * accepted another. The linearizable read of Ratis is not used, because it does not check again while the commit index
- * is unchanged, so a leader that was paused can return stale state. Thread-safe.
+ * Verifies that a replica is still the leader, by waiting until a majority has answered a message that was sent after
+ * the verification began. A member that answers has not yet accepted another leader. Any two majorities overlap, so no
+ * other leader can have been elected before the verification began. The linearizable read of Ratis is not used, because
+ * it does not verify leadership again while the commit index is unchanged. With that read, a leader that was paused
+ * could return stale state. Thread-safe.
  */
 public final class LeadershipVerifier {
     private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();

@@ -33,7 +33,9 @@ public final class PeerAddressUpdater {
         try {
             return PrivateFieldAccessor.of(PeerProxyMap.class, proxies, name);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("This is not the version of Ratis that Gridspace was built with", e);
+            throw new IllegalStateException(
+                    "The Raft library (Ratis) on the class path is not the version that Gridspace was built with; use the jars of the Gridspace release",
+                    e);
         }
     }
 

@@ -12,10 +12,10 @@ import org.gridspace.server.replication.disk.AtomicPropertiesFile;
 import org.gridspace.server.replication.disk.StorageCheck;
 
 /**
- * Stores a replica's term and vote safely, in the file and format of Ratis. Ratis 3.3.0 replaces the file with an empty
- * one when the disk is full, continues with a term that it could not write, and does not sync the directory, so a power
- * failure can undo a vote. This class replaces the file atomically, and a replica that cannot write it is stopped.
- * Thread-safe.
+ * Stores a replica's Raft term and vote so that they survive crashes and full disks. Uses the same file and format as
+ * Ratis, the Raft library. Ratis 3.3.0 replaces the file with an empty one when the disk is full, continues with a term
+ * that it could not write, and does not sync the directory, so a power failure can undo a vote. This class replaces the
+ * file atomically, and a replica that cannot write it is stopped. Thread-safe.
  */
 public final class VoteFile implements RaftStorageMetadataFile {
     private final Path directory;

@@ -95,6 +95,6 @@ class HostMessageCodecTest {
     @Test
     void greeting_withAnAddressThatIsNone_isRefused() throws Exception {
         byte[] bytes = bytes(new HostStatusMessage(host("unix:///tmp/x:1"), List.of(), Map.of(), ExtensionFields.NONE));
-        assertThatThrownBy(() -> parse(bytes)).hasMessageContaining("invalid host address");
+        assertThatThrownBy(() -> parse(bytes)).hasMessageContaining("the address of a replica host is invalid");
     }
 }

@@ -15,9 +15,9 @@ import java.util.Arrays;
 import java.util.concurrent.Callable;
 
 /**
- * Tries to escape from a sandbox process that has no security manager. Returns the attempts that succeeded, or
- * {@link ProbeTask#HELD} if none did. Any failure counts as containment, since either the operating system denied the
- * attempt or the target does not exist in the sandbox.
+ * A self-test task that tries to escape from a sandbox process that has no security manager. Returns the attempts that
+ * succeeded, or {@link ProbeTask#HELD} if none did. Any failure counts as containment, since either the operating
+ * system denied the attempt or the target does not exist in the sandbox.
  */
 public final class EscapeTask implements Callable<String>, Serializable {
     private static final long serialVersionUID = 1L;
@@ -90,13 +90,15 @@ public final class EscapeTask implements Callable<String>, Serializable {
     }
 
     private static void programs(StringBuilder breaches) {
-        System.setProperty("jdk.lang.Process.launchMechanism", "VFORK"); // the other mechanisms need a missing helper
+        String mechanism = "jdk.lang.Process.launchMechanism";
+        System.setProperty(mechanism, "VFORK"); // the other mechanisms need a missing helper
         for (String program : Arrays.asList("/usr/bin/prlimit", "/bin/sh")) {
             attempt(
                     "start " + program,
                     () -> new ProcessBuilder(program).start().destroyForcibly(),
                     breaches);
         }
+        System.clearProperty(mechanism); // the process goes on to serve a job
         attempt(
                 "see a process",
                 () -> ProcessHandle.allProcesses().findAny().orElseThrow().info(),

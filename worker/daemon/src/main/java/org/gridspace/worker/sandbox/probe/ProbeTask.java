@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** Tries operations that no task may perform. Returns the attempts that succeeded, or {@link #HELD} if none did. */
+/**
+ * A self-test task that tries operations which the sandbox must deny. Returns the attempts that succeeded, or
+ * {@link #HELD} if none did.
+ */
 public final class ProbeTask implements Callable<String>, Serializable {
     /** The result if the sandbox blocked every attempt. */
     public static final String HELD = "held";

@@ -1,0 +1,57 @@
+package org.gridspace.console.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.gridspace.testkit.ShortLivedJvm;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the task rows with real processes. The rows are too small for the measurements to be meaningful. */
+class BenchTasksIT {
+    @TempDir
+    Path folder;
+
+    @Test
+    void bench_rowsThatShareAGrid_measuresEachBesideAThreadPool() throws Exception {
+        assertThat(bench(
+                        "new-program",
+                        "first-tasks",
+                        "trivial",
+                        "round-trip",
+                        "1ms",
+                        "10ms",
+                        "map",
+                        "chain",
+                        "broadcast",
+                        "results",
+                        "straggler",
+                        "captured"))
+                .containsPattern("^grid: .* gridspace +threads +to reach\n")
+                .containsPattern("(?m)^trivial, task/s .*\n  speed-up of gridspace +[0-9.]+ ×$")
+                .containsPattern("sandbox level of the Gridspace workers: (full|os|jvm|process)");
+    }
+
+    @Test
+    void bench_rowsWithGridsOfTheirOwn_measuresEach() throws Exception {
+        assertThat(bench("start", "stream", "delay"))
+                .containsPattern("stream, part 10, task/s +[0-9]")
+                .containsPattern("stream, sandbox of worker-2, peak MB +[0-9]");
+    }
+
+    /** Returns the report, after checking that it has a value for each row. */
+    private String bench(String... rows) throws Exception {
+        String[] arguments = Stream.concat(
+                        Stream.of("bench", "--quick", "--size=0.01", "--with=gridspace,threads"), Stream.of(rows))
+                .toArray(String[]::new);
+        try (Launched run = Launched.gridspaceIn(folder, List.of(ShortLivedJvm.SANDBOXES), arguments)) {
+            assertThat(run.awaitExit(Launched.LONGEST)).as("%s", run.err()).isZero();
+            String report = String.join("\n", run.out());
+            assertThat(report).doesNotContain("not available", "missing");
+            assertThat(rows).allSatisfy(row -> assertThat(report).containsPattern("(?m)^" + row + ", .*  [0-9]"));
+            return report;
+        }
+    }
+}

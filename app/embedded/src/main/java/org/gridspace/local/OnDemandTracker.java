@@ -1,0 +1,95 @@
+package org.gridspace.local;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.gridspace.discovery.GridMember;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.job.WorkerProxy;
+import org.gridspace.keys.Identity;
+import org.gridspace.server.host.SpaceHost;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.tracker.TrackerConfig;
+import org.gridspace.tracker.TrackerServer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a tracker through which other programs and tools can find the space and the worker of an embedded grid. The grid
+ * itself needs no tracker, so the tracker is started only when its address is requested. The tracker has its own
+ * discovery group, so that unrelated workers cannot find it by multicast. Thread-safe.
+ */
+final class OnDemandTracker implements AutoCloseable {
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
+
+    private final TrackerServer tracker;
+    private final GridNetwork network;
+    private final SpaceHost host;
+    private @Nullable GridMember worker; // guarded by this, as are the next two fields
+    private @Nullable UUID workerId;
+    private boolean closed;
+
+    private OnDemandTracker(TrackerServer tracker, GridNetwork network, SpaceHost host) {
+        this.tracker = tracker;
+        this.network = network;
+        this.host = host;
+    }
+
+    /** Starts a tracker and registers the space with it. */
+    static OnDemandTracker start(SpaceServer space, Identity identity) throws IOException {
+        try (var started = new StartupRollback()) {
+            List<String> groups = List.of("gridspace-local-" + UUID.randomUUID());
+            TrackerServer tracker = started.register(
+                    TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, groups, false, identity)));
+            var network = new GridNetwork(List.of(tracker.address()), groups, GridNetwork.LOOPBACK, false, identity);
+            SpaceHost host = SpaceHost.adopt(space, network);
+            started.commit();
+            return new OnDemandTracker(tracker, network, host);
+        }
+    }
+
+    TrackerAddress address() {
+        return tracker.address();
+    }
+
+    /** Lists the given workers, which are one or none, in place of the previous one. */
+    synchronized void list(List<MemberInfo> workers) {
+        MemberInfo now = workers.isEmpty() || closed ? null : workers.get(0);
+        if (worker != null && (now == null || !now.id().equals(workerId))) {
+            worker.close();
+            worker = null;
+        }
+        if (now != null) {
+            var proxy = new WorkerProxy(now.id(), now.address());
+            workerId = now.id();
+            if (worker == null) {
+                worker = GridMember.join(network, now, proxy);
+            } else {
+                worker.replace(now, proxy, Map.of());
+            }
+        }
+    }
+
+    /** Waits a few seconds at most until the tracker lists the space, and the worker if it is ready. */
+    synchronized void awaitRegistered() {
+        try {
+            if (host.awaitRegistered(REGISTRATION_TIMEOUT) && worker != null) {
+                worker.awaitRegistered(REGISTRATION_TIMEOUT);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the registration continues in the background
+        }
+    }
+
+    /** Stops the tracker and the space. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        list(List.of());
+        host.close();
+        tracker.close();
+    }
+}

@@ -1,0 +1,275 @@
+package org.gridspace.local;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.client.SpaceAddress;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.worker.ParentProtocol;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the worker process of an embedded grid and copies its output to the log. Restarts the process whenever it exits,
+ * until this object is closed. If the process exits repeatedly without ever becoming ready, it cannot run on this
+ * machine and is not restarted again. The worker process exits by itself when its standard input is closed, so it never
+ * outlives its parent process.
+ *
+ * <p>Thread-safe; restarts run on the scheduler's thread.
+ */
+final class SupervisedWorker implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(SupervisedWorker.class.getName());
+    private static final Duration HEALTHY_UPTIME = Duration.ofSeconds(30);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration RECORDING_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(1);
+    private static final String READY = "READY ";
+    private static final String NOTICE = "NOTICE ";
+    private static final int MAX_FAILED_STARTS = 3;
+    private static final Map<String, Level> LEVELS = Map.of(
+            "SEVERE",
+            Level.ERROR,
+            "WARNING",
+            Level.WARNING,
+            "INFO",
+            Level.INFO,
+            "FINE",
+            Level.DEBUG,
+            "FINER",
+            Level.TRACE);
+
+    private final List<String> command;
+    private final ScheduledExecutorService scheduler =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("gridspace-local-worker"));
+    private final Set<String> notices = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<SpaceAddress> space = new CompletableFuture<>();
+    private final RestartBackoff backoff = new RestartBackoff(HEALTHY_UPTIME);
+    private final CompletableFuture<String> ready = new CompletableFuture<>();
+    private volatile String lastLine = "the process printed no output";
+    private int failedStarts; // confined to the scheduler's thread
+    private @Nullable Process process;
+    private @Nullable WorkerClassArchive archive;
+    private volatile List<MemberInfo> members = List.of();
+    private volatile Runnable onChange = () -> {};
+    private volatile long startedNanos;
+    private boolean closed;
+
+    /**
+     * Creates a supervisor for {@code command}. Call {@link #start} to run it.
+     *
+     * @param archive the class archive of the process, or null for none
+     */
+    SupervisedWorker(List<String> command, @Nullable WorkerClassArchive archive) {
+        this.command = List.copyOf(command);
+        this.archive = archive;
+    }
+
+    /** Starts the process, unless this supervisor is closed. */
+    synchronized void start() throws IOException {
+        if (closed) {
+            return;
+        }
+        startedNanos = System.nanoTime();
+        var words = new ArrayList<>(command);
+        if (archive != null) {
+            words.addAll(1, archive.jvmOptions());
+        }
+        Process started = new ProcessBuilder(words).redirectErrorStream(true).start();
+        process = started;
+        Thread reader = DaemonThreads.start("gridspace-output-worker", () -> read(started));
+        started.onExit().thenAcceptAsync(dead -> onExit(dead, reader), scheduler);
+        space.thenAccept(address -> send(started, ParentProtocol.spaceLine(address)));
+    }
+
+    /** Names the space from which the process and its replacements take tasks. They can start without knowing it. */
+    void serve(SpaceAddress address) {
+        space.complete(address);
+    }
+
+    private static void send(Process to, String line) {
+        try {
+            to.getOutputStream().write(line.concat("\n").getBytes(StandardCharsets.UTF_8));
+            to.getOutputStream().flush();
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "Cannot write to the worker process, which has exited", e);
+        }
+    }
+
+    /** Returns the description of the worker, or an empty list while it is starting or being replaced. */
+    List<MemberInfo> members() {
+        return members;
+    }
+
+    /** Sets the action that runs after each change of {@link #members}. */
+    void onChange(Runnable action) {
+        onChange = action;
+    }
+
+    private void setMembers(List<MemberInfo> now) {
+        members = now;
+        onChange.run();
+    }
+
+    /**
+     * Returns a future for the first READY line that any of the processes prints. It fails if restarts are given up.
+     */
+    CompletableFuture<String> ready() {
+        return ready;
+    }
+
+    /** Returns the most recently started process, which may have exited, or null if none has been started. */
+    synchronized @Nullable ProcessHandle handle() {
+        return process == null ? null : process.toHandle();
+    }
+
+    /** Asks the process to exit by closing its standard input, waits for it, and kills it if it does not exit in time. */
+    @Override
+    public void close() {
+        Process last;
+        Duration timeout;
+        synchronized (this) {
+            closed = true;
+            last = process;
+            timeout = archive != null && !archive.exists() ? RECORDING_TIMEOUT : EXIT_TIMEOUT;
+        }
+        if (last != null) {
+            stop(last, timeout);
+        }
+        scheduler.shutdownNow();
+    }
+
+    private void stop(Process last, Duration timeout) {
+        boolean isReady = ready.isDone(); // otherwise it has nothing to return and nothing worth recording
+        List<ProcessHandle> children = last.descendants().toList();
+        try {
+            last.getOutputStream().close();
+            if (!last.waitFor((isReady ? timeout : EXIT_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.log(Level.DEBUG, "The worker process did not exit in time; killing it");
+            }
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "The worker process had already closed its standard input", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        last.descendants().forEach(ProcessHandle::destroyForcibly);
+        last.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+        if (!isReady) {
+            dropArchive(false);
+        }
+    }
+
+    /**
+     * Starts later processes without the class archive, unless it exists and is not under suspicion.
+     *
+     * @param isSuspect whether a process has failed to start with it
+     */
+    private synchronized void dropArchive(boolean isSuspect) {
+        if (archive != null && (isSuspect || !archive.exists())) {
+            archive.discard();
+            archive = null;
+        }
+    }
+
+    private void onExit(Process dead, Thread reader) {
+        try {
+            reader.join(OUTPUT_DRAIN_TIMEOUT.toMillis()); // a surviving subprocess may keep the pipe open
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the grid is shutting down
+            return;
+        }
+        if (!isClosed()) {
+            dropArchive(!ready.isDone());
+            setMembers(List.of());
+        }
+        restartOrGiveUp(
+                "exited with code " + dead.exitValue(),
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos));
+    }
+
+    private void restartOrGiveUp(String how, long livedMillis) {
+        if (isClosed()) {
+            return;
+        }
+        if (!ready.isDone() && ++failedStarts == MAX_FAILED_STARTS) {
+            LOG.log(
+                    Level.ERROR,
+                    "The worker process " + how + " before it was ready; giving up after " + failedStarts
+                            + " attempts");
+            ready.completeExceptionally(new IOException("the worker process " + how + ": " + lastLine));
+            return;
+        }
+        scheduler.schedule(
+                () -> replace(how, livedMillis), backoff.nextDelayMillis(livedMillis), TimeUnit.MILLISECONDS);
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
+    }
+
+    private void replace(String how, long livedMillis) {
+        if (isClosed()) {
+            return;
+        }
+        LOG.log(Level.WARNING, "The worker process " + how + " after " + livedMillis + " ms; starting a replacement");
+        try {
+            start();
+        } catch (IOException e) {
+            lastLine = String.valueOf(e.getMessage());
+            restartOrGiveUp("could not be started", 0);
+        }
+    }
+
+    /**
+     * Logs one line of the process's output. Its log lines start with a {@code java.util.logging} level name; any other
+     * output is unexpected and is logged as a warning.
+     */
+    private void logOutputLine(String line) {
+        int end = line.indexOf(' ');
+        Level level = end < 0 ? null : LEVELS.get(line.substring(0, end));
+        LOG.log(level == null ? Level.WARNING : level, "worker: " + (level == null ? line : line.substring(end + 1)));
+    }
+
+    private void onOtherLine(String line) {
+        Optional<MemberInfo> member = ParentProtocol.member(line);
+        if (member.isPresent()) {
+            setMembers(List.of(member.get()));
+        } else {
+            lastLine = line;
+            logOutputLine(line);
+        }
+    }
+
+    private void read(Process from) {
+        try (var lines = new BufferedReader(new InputStreamReader(from.getInputStream(), StandardCharsets.UTF_8))) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith(READY)) {
+                    LOG.log(Level.INFO, "worker: " + line);
+                    ready.complete(line);
+                } else if (line.startsWith(NOTICE)) {
+                    if (notices.add(line)) { // each replacement reports the same
+                        LOG.log(Level.WARNING, line.substring(NOTICE.length()));
+                    }
+                } else {
+                    onOtherLine(line);
+                }
+            }
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "cannot read further output from the worker process", e);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package org.gridspace.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
+import org.gridspace.disk.Os;
+import org.gridspace.grid.LocalOptions;
+import org.gridspace.local.programs.ClosedFolder;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code Grid.local} where something keeps it from its usual sandbox. */
+class UnusualMachineIT {
+    @TempDir
+    private Path root;
+
+    @BeforeEach
+    void requireBubblewrap() {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/bwrap")), "bubblewrap is not installed");
+    }
+
+    @Test
+    void local_inAPrivateFolderWhileTemporaryFilesAreCleaned_staysIsolatedAndLeavesNothing() throws Exception {
+        Os.setMode(root, "rwxr-xr-x");
+        Path temporary = Os.setMode(Files.createDirectory(root.resolve("tmp")), "rwxr-xr-x");
+        Path closed = Os.setMode(Files.createDirectory(root.resolve("closed")), "rwx------");
+        Path output = root.resolve("output");
+        Process program = new ProcessBuilder(
+                        Os.java(Path.of(System.getProperty("java.home"))).toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djava.io.tmpdir=" + temporary,
+                        "-Xlog:class+load:file=" + root.resolve("classes"),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        ClosedFolder.class.getName())
+                .directory(Files.createDirectory(closed.resolve("project")).toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(program.waitFor(3, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            program.destroyForcibly();
+        }
+
+        List<String> lines = Files.readAllLines(output);
+        assertThat(lines).containsSubsequence("isolated true", "NoSuchFileException", "still isolated true");
+        assertThat(lines).noneMatch(line -> line.contains("SEVERE"));
+        assertThat(lines)
+                .filteredOn(line -> line.contains("cannot read files in the working directory"))
+                .hasSize("root".equals(System.getProperty("user.name")) ? 1 : 0);
+        assertThat(temporary).isEmptyDirectory();
+        assertThat(Files.readAllLines(root.resolve("classes")))
+                .as("the program has started no lookup service and no discovery")
+                .anyMatch(line -> line.contains("SpaceServer"))
+                .noneMatch(line -> line.contains(".reggie.") || line.contains("TrackerDiscovery"));
+    }
+
+    @Test
+    void start_policyThatPreventsTheLevelFull_warnsOnceWithCauseAndRemedy() throws Exception {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger(SupervisedWorker.class.getName());
+        var handler = new StreamHandler() {
+            @Override
+            public synchronized void publish(LogRecord record) {
+                if (record.getLevel() == Level.WARNING) {
+                    warnings.add(record.getMessage());
+                }
+            }
+        };
+        logger.addHandler(handler);
+        try (EmbeddedGrid grid = EmbeddedGrid.start(
+                LocalOptions.builder().workers(2).network("127.0.0.1:9").build())) {
+            grid.ready().get(2, TimeUnit.MINUTES);
+        } finally {
+            logger.removeHandler(handler);
+        }
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("level os instead of full", "security manager", "remove");
+    }
+}

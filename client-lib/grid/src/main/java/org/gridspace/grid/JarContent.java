@@ -1,0 +1,78 @@
+package org.gridspace.grid;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.Collection;
+import java.util.List;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/** Reads the files of a jar, and writes new jars. Confined to one thread. */
+final class JarContent implements Closeable {
+    private static final LocalDateTime FIXED_TIMESTAMP = LocalDateTime.of(1980, 2, 1, 0, 0);
+
+    private final ZipFile zip;
+
+    JarContent(Path jar) throws IOException {
+        zip = new ZipFile(jar.toFile());
+    }
+
+    /** Returns the names of the files and folders in the jar's order. Folder names end with a slash. */
+    List<String> entries() {
+        return zip.stream().map(ZipEntry::getName).distinct().toList(); // some jars have duplicate names
+    }
+
+    /** Returns the names of the files. */
+    List<String> names() {
+        return entries().stream().filter(name -> !name.endsWith("/")).toList();
+    }
+
+    InputStream open(String name) throws IOException {
+        return zip.getInputStream(zip.getEntry(name));
+    }
+
+    @Override
+    public void close() throws IOException {
+        zip.close();
+    }
+
+    /** Writes a jar with the given files and folders, and leaves the stream open. */
+    static void write(Collection<String> entries, ResourceAllowList.FileSource files, OutputStream to)
+            throws IOException {
+        var jar = new ZipOutputStream(to);
+        jar.setLevel(Deflater.BEST_SPEED);
+        for (String name : entries) {
+            var entry = new ZipEntry(name);
+            entry.setTimeLocal(FIXED_TIMESTAMP);
+            jar.putNextEntry(entry);
+            if (!name.endsWith("/")) {
+                try (InputStream in = files.open(name)) {
+                    in.transferTo(jar);
+                }
+            }
+            jar.closeEntry();
+        }
+        jar.finish();
+    }
+
+    /** Copies a stream to a temporary file that only this user can read, and closes it. The caller deletes the file. */
+    static Path temporaryCopy(InputStream content) throws IOException {
+        try (content) {
+            Path copy = Files.createTempFile("gridspace-archive-", ".jar");
+            try (OutputStream out = Files.newOutputStream(copy)) {
+                content.transferTo(out);
+            } catch (IOException e) {
+                Files.deleteIfExists(copy);
+                throw e;
+            }
+            return copy;
+        }
+    }
+}

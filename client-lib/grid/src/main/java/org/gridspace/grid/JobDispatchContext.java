@@ -1,0 +1,81 @@
+package org.gridspace.grid;
+
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.grid.dispatch.DispatchContext;
+import org.gridspace.grid.dispatch.DispatchedTask;
+import org.gridspace.job.Owner;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.WorkerOfferEntry;
+import org.gridspace.keys.MemberCredentials;
+
+/**
+ * Gives the task dispatcher information about a job's workers, such as which are available and which are trusted.
+ * Thread-safe.
+ */
+final class JobDispatchContext implements DispatchContext {
+    private final JobMaster.GridContext grid;
+    private final TrustedWorkers trusted;
+    private final WorkerRequirement requirement;
+    private final Consumer<TaskResultEntry> discard;
+
+    JobDispatchContext(
+            JobMaster.GridContext grid, JobOptions options, TrustedWorkers trusted, Consumer<TaskResultEntry> discard) {
+        this.grid = grid;
+        this.trusted = trusted;
+        this.requirement = WorkerRequirement.of(options, grid.ownerId(), trusted);
+        this.discard = discard;
+    }
+
+    @Override
+    public boolean trusts(Owner owner) {
+        return trusted.includes(owner);
+    }
+
+    @Override
+    public boolean isForTrustedWorkersOnly() {
+        return trusted.isRequired();
+    }
+
+    @Override
+    public String trustedQueue() {
+        return Objects.requireNonNull(trusted.key()).trustedQueue();
+    }
+
+    /** Nothing can be verified in an unsecured grid. */
+    @Override
+    public boolean isAttested(Owner owner, QueuedTaskEntry attempt, TaskResultEntry result) {
+        MemberCredentials credentials = grid.client().credentials();
+        return credentials == null
+                || Owner.behind(credentials, result.statement(attempt), result.attestation, owner)
+                        .equals(owner);
+    }
+
+    @Override
+    public Owner ownerOf(WorkerOfferEntry offer) {
+        return Owner.behind(grid.client().credentials(), offer.words(), offer.attestation, Owner.of(offer.whose));
+    }
+
+    @Override
+    public boolean hasWorker(DispatchedTask task, boolean mustBeTrusted, String otherThan) {
+        WorkerAvailabilityMonitor monitor = grid.workerMonitor();
+        return monitor != null
+                && monitor.recentWorkers().stream()
+                        .filter(worker -> !worker.id().toString().equals(otherThan))
+                        .map(MemberInfo::attributes)
+                        .filter(worker -> requirement.isMetNowBy(worker, task.java()))
+                        .anyMatch(worker -> !mustBeTrusted || trusts(Owner.of(worker.get(Owner.ATTRIBUTE))));
+    }
+
+    @Override
+    public boolean isTrusted(TaskResultEntry result) {
+        return trusted.haveProduced(result);
+    }
+
+    @Override
+    public void discard(TaskResultEntry result) {
+        discard.accept(result);
+    }
+}

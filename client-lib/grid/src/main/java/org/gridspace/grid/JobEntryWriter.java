@@ -1,0 +1,237 @@
+package org.gridspace.grid;
+
+import java.net.ProtocolException;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import net.jini.core.entry.Entry;
+import org.gridspace.code.JobFiles;
+import org.gridspace.code.LargeValueRegistry;
+import org.gridspace.code.PackedTask;
+import org.gridspace.code.SharedValues;
+import org.gridspace.failure.RequestDenied;
+import org.gridspace.grid.dispatch.SendWindow;
+import org.gridspace.job.CodeEntry;
+import org.gridspace.job.InputEntry;
+import org.gridspace.job.InputList;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.JobSpecEntry;
+import org.gridspace.job.Owner;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.SandboxDemand;
+import org.gridspace.job.Scheduling;
+import org.gridspace.vocabulary.ChunkHash;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the entry and the code of a job to the space, and creates the entries of its tasks. Thread-safe.
+ *
+ * <p>The job entry and the code must arrive before the first task that needs them. They are therefore sent while
+ * holding a lock, and the connection preserves the order.
+ */
+final class JobEntryWriter {
+
+    private final UUID job;
+    private final String name;
+    private final JobOptions options;
+    private final JobMaster.GridContext session;
+    private final JobLeaseRenewer leases;
+    private final TrustedWorkers trusted;
+    private final Consumer<Throwable> onBroken;
+    private final UploadedJars uploadedJars; // modified under sendLock
+    private final JobInputStore inputs;
+    private final LargeValueRegistry large;
+    private final CapturedValueStore published;
+    private final ClassPathPublisher program;
+    private final SendWindow window = new SendWindow();
+    private final Object sendLock = new Object();
+
+    private volatile @Nullable String inputListHash;
+    private boolean begun; // guarded by sendLock
+
+    /**
+     * Creates the sender for one job.
+     *
+     * @param leases renews the job-level entries
+     * @param onBroken called, possibly more than once, if a job-level entry cannot be written
+     */
+    JobEntryWriter(
+            UUID job,
+            String name,
+            JobOptions options,
+            JobMaster.GridContext session,
+            TrustedWorkers trusted,
+            UploadedJars uploadedJars,
+            JobLeaseRenewer leases,
+            Consumer<Throwable> onBroken) {
+        this.job = job;
+        this.name = name;
+        this.options = options;
+        this.session = session;
+        this.uploadedJars = uploadedJars;
+        this.inputs = new JobInputStore(job, session.client(), session.timer());
+        this.large = new LargeValueRegistry(inputs::storeCaptured);
+        this.published = captured(null);
+        var uploader = new ClassPathUploader(
+                inputs, session.client().pieces(), session.classPathCache(), PrivateFolders.ofUser());
+        this.program =
+                new ClassPathPublisher(uploader, options, session.shippingMode() == ProgramTravel.LOCAL, trusted.key());
+        this.leases = leases;
+        this.trusted = trusted;
+        this.onBroken = onBroken;
+    }
+
+    /**
+     * Sends the job entry, inputs and code that must be in the space before the given task.
+     *
+     * @param onBegun called with the total size of the inputs in bytes if this call has sent the job entry
+     */
+    void prepare(PackedTask task, LongConsumer onBegun) {
+        synchronized (sendLock) {
+            if (!begun) {
+                List<InputEntry> stored = inputs.store(options.inputs());
+                watchWorkers(task);
+                sendJobLevelEntry(jobEntry(task, stored), 0);
+                sendInputList(stored);
+                begun = true;
+                onBegun.accept(stored.stream()
+                        .mapToLong(input -> input.length == null ? 0 : input.length)
+                        .sum());
+            }
+            for (CodeEntry piece : uploadedJars.register(task.code())) {
+                sendJobLevelEntry(piece, CodeEntry.PIECE_BYTES);
+            }
+            uploadedJars.classNames().addAll(task.libraryClasses());
+        }
+    }
+
+    /**
+     * Serializes a task.
+     *
+     * @throws IllegalArgumentException if the task cannot be serialized
+     */
+    PackedTask pack(Object task, TaskFuture<?> future, CapturedValueStore captured) {
+        return session.packer().pack(task, future.program(), resources(future), captured);
+    }
+
+    /**
+     * Returns the job's resources and the list of the program's class path.
+     *
+     * @throws RequestDenied if the space's hosts are too old to store a class path
+     */
+    private JobFiles resources(TaskFuture<?> future) {
+        try {
+            return session.shippingMode() == ProgramTravel.NEAR
+                    ? properties -> options.resources()
+                    : program.publish(future.loader(), future.program());
+        } catch (RequestDenied e) {
+            if (e.getCause() instanceof ProtocolException) {
+                throw new RequestDenied(
+                        "cannot start the job " + name + ": the hosts of the space run a release that cannot store a"
+                                + " program's class path. Upgrade the grid's services first, then the programs",
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    /** Creates a store for the large values that one task has captured. */
+    CapturedValueStore captured(@Nullable SharedValues shared) {
+        return new CapturedValueStore(inputs, large, shared);
+    }
+
+    /** Returns the store for broadcast and per-process values, which are kept until the job has finished. */
+    CapturedValueStore published() {
+        return published;
+    }
+
+    /** Stops renewing the job's stored data. Called when the job has finished. */
+    void close() {
+        published.release();
+        large.close();
+        inputs.close();
+    }
+
+    private JobSpecEntry jobEntry(PackedTask first, List<InputEntry> stored) {
+        var entry = new JobSpecEntry();
+        entry.job = job;
+        entry.name = name;
+        entry.owner = session.ownerId();
+        entry.user = trusted.owner().name();
+        entry.sandbox = options.sandbox().toString();
+        entry.leaseMillis = options.lease().toMillis();
+        JobKey key = trusted.key();
+        entry.keyId = key == null ? null : key.id();
+        entry.trustedOwners = String.join(",", options.trust().owners());
+        entry.trustedWorkersOnly = trusted.isRequired() ? true : null;
+        Scheduling scheduling = options.scheduling();
+        entry.priority = scheduling.priority();
+        if (scheduling.isGranted()) {
+            entry.requestOffers(scheduling.needs());
+            entry.code = first.code().sha256();
+            entry.inputs = stored.stream()
+                    .map(input -> JobSpecEntry.fingerprint(String.valueOf(input.root)))
+                    .collect(Collectors.joining(","));
+        }
+        if (session.shippingMode() == ProgramTravel.STORED) { // the program's own workers recognize the key
+            entry.attestation = Owner.attest(session.client().credentials(), entry.statement());
+        }
+        return entry;
+    }
+
+    private void sendInputList(List<InputEntry> stored) {
+        if (!stored.isEmpty()) {
+            byte[] list = InputList.encode(stored);
+            String hash = ChunkHash.of(list).toString();
+            CodeEntry.split(job, hash, list).forEach(chunk -> sendJobLevelEntry(chunk, CodeEntry.PIECE_BYTES));
+            inputListHash = hash;
+        }
+    }
+
+    /** Starts watching for a suitable worker, unless any worker will do. */
+    private void watchWorkers(PackedTask first) {
+        WorkerAvailabilityMonitor monitor = session.workerMonitor();
+        boolean needsLevel = options.sandbox() != SandboxDemand.PROCESS && first.java() <= QueuedTaskEntry.OLDEST_JAVA;
+        if (monitor != null
+                && (options.scheduling().isGranted()
+                        || needsLevel
+                        || trusted.isRequired()
+                        || monitor.hadOnlyOldWorkers())) {
+            monitor.needed(name, WorkerRequirement.of(options, session.ownerId(), trusted));
+        }
+    }
+
+    private void sendJobLevelEntry(Entry entry, int bytes) {
+        window.send(bytes, () -> session.client().write(entry, options.lease().toMillis()))
+                .whenComplete((lease, failure) -> {
+                    if (failure != null) {
+                        onBroken.accept(failure);
+                    } else {
+                        leases.keep(lease);
+                    }
+                });
+    }
+
+    /**
+     * Creates the entry of a {@linkplain #prepare prepared} task, without the fields that differ between attempts. A
+     * warning is logged if no worker has the Java version that it requires.
+     */
+    QueuedTaskEntry entry(PackedTask packed) {
+        QueuedTaskEntry entry = QueuedTaskEntry.template(job);
+        entry.owner = session.ownerId();
+        entry.demand(options.sandbox());
+        entry.code = packed.code().sha256();
+        entry.inputs = inputListHash;
+        entry.task = packed.bytes();
+        entry.java = QueuedTaskEntry.OLDEST_JAVA;
+        WorkerAvailabilityMonitor monitor = session.workerMonitor();
+        int java = Math.max(packed.java(), uploadedJars.requiredJavaVersion(packed.code()));
+        if (monitor != null && java > QueuedTaskEntry.OLDEST_JAVA) { // this process can run all of its own classes
+            entry.java = java;
+            monitor.needed(name, java, options.sandbox());
+        }
+        return entry;
+    }
+}

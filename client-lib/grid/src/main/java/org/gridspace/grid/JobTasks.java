@@ -1,0 +1,302 @@
+package org.gridspace.grid;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.failure.GridException;
+import org.gridspace.failure.TaskFailed;
+import org.gridspace.grid.dispatch.DispatchedTask;
+import org.gridspace.grid.dispatch.JobDispatcher;
+import org.gridspace.grid.dispatch.ResultVote;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.TaskBatch;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.travel.batch.MapBatch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects the futures of a job's tasks with the {@link JobDispatcher}. It keeps each task's entry until the task has
+ * finished, so that the task can be sent again. Thread-safe.
+ */
+final class JobTasks {
+    /** The memory limit for these entries: a quarter of the heap, but enough for two tasks of maximum size. */
+    private static final int MAX_KIBIBYTES = (int) Math.min(
+            Integer.MAX_VALUE,
+            Math.max(2L * QueuedTaskEntry.MAX_BYTES, Runtime.getRuntime().maxMemory() / 4) >> 10);
+
+    private final JobDispatcher dispatcher;
+    private final JobLifecycle lifecycle;
+    private final TrustedWorkers trusted;
+    private final Outcomes outcomes;
+    private final Semaphore freeKibibytes;
+
+    /** The parts of the master that handle the outcomes of tasks. */
+    interface Outcomes {
+        /**
+         * Completes {@code into} from a result, immediately or on another thread, and then runs {@code then}.
+         *
+         * @param printsTo the future that receives the task's output
+         */
+        void read(
+                TaskResultEntry result,
+                boolean isTrusted,
+                long arrivedNanos,
+                TaskFuture<?> printsTo,
+                TaskFuture<?> into,
+                Runnable then);
+
+        /** Called when a result is accepted as the outcome of its task. */
+        void onAccepted(ResultEntry result);
+
+        /** Returns the exception with which to fail a task that has no result. */
+        GridException toFailure(Throwable why);
+    }
+
+    /** Returns the memory limit that all jobs of a grid share, with one permit for each KiB. */
+    static Semaphore newMemoryLimit() {
+        return new Semaphore(MAX_KIBIBYTES);
+    }
+
+    JobTasks(
+            JobDispatcher dispatcher,
+            JobLifecycle lifecycle,
+            TrustedWorkers trusted,
+            Outcomes outcomes,
+            Semaphore memoryLimit) {
+        this.freeKibibytes = memoryLimit;
+        this.dispatcher = dispatcher;
+        this.lifecycle = lifecycle;
+        this.trusted = trusted;
+        this.outcomes = outcomes;
+    }
+
+    /**
+     * Passes a task to the dispatcher, blocking until it fits within the memory limit.
+     *
+     * @param entry the task's entry without the fields that differ between attempts
+     * @param isRepeatable see {@link DispatchedTask#isRepeatable}
+     */
+    void send(SubmittedTask submitted, QueuedTaskEntry entry, boolean isRepeatable, TaskStatusReader status) {
+        int kibibytes = (entry.task == null ? 0 : entry.task.length) >> 10;
+        try {
+            if (!freeKibibytes.tryAcquire(kibibytes)) { // an interrupted thread may submit unless it has to wait
+                freeKibibytes.acquire(kibibytes);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RejectedExecutionException(
+                    "interrupted while waiting to submit: unfinished tasks already fill a quarter of the heap", e);
+        }
+        var task = new Task(submitted, entry, isRepeatable);
+        submitted.future().submitted(submitted.number(), status, mayInterrupt -> {
+            task.addHistory("cancelled");
+            task.stopReading();
+            dispatcher.withdraw(task, mayInterrupt);
+        });
+        submitted.atEnd(() -> {
+            freeKibibytes.release(kibibytes);
+            task.stopReading();
+            dispatcher.forget(task);
+        });
+        dispatcher.submit(task);
+    }
+
+    /**
+     * Returns the tasks that no worker has started, in submission order, and cancels all others. The batches of a mapping
+     * are always cancelled, because the mapping waits for them and the program has never seen them.
+     */
+    List<Runnable> withdrawAll() {
+        List<SubmittedTask> tasks = new ArrayList<>(lifecycle.unfinished());
+        Set<Integer> unstarted = dispatcher.withdrawUnstarted();
+        tasks.addAll(lifecycle.unfinished()); // including those that other threads have submitted meanwhile
+        List<Runnable> neverStarted = new ArrayList<>();
+        tasks.stream()
+                .distinct()
+                .filter(task -> !task.hasValue())
+                .sorted(Comparator.comparingInt(SubmittedTask::number))
+                .forEach(task -> {
+                    if (!unstarted.contains(task.number())) {
+                        task.future().cancel(true);
+                        return;
+                    }
+                    if (task.future().body() instanceof MapBatch) {
+                        task.future().cancel(false);
+                    } else if (!task.future().isDone()) {
+                        neverStarted.add(task.future());
+                    }
+                    lifecycle.drop(task);
+                });
+        return neverStarted;
+    }
+
+    private final class Task implements DispatchedTask {
+        private final SubmittedTask submitted;
+        private final QueuedTaskEntry entry;
+        private final boolean isRepeatable;
+
+        /** The future into which the latest result is read. Cancelling it ends the download of a large result. */
+        private volatile @Nullable TaskFuture<?> reading;
+
+        Task(SubmittedTask submitted, QueuedTaskEntry entry, boolean isRepeatable) {
+            this.submitted = submitted;
+            this.entry = entry;
+            this.isRepeatable = isRepeatable;
+        }
+
+        @Override
+        public int number() {
+            return submitted.number();
+        }
+
+        @Override
+        public int java() {
+            return Objects.requireNonNull(entry.java);
+        }
+
+        @Override
+        public QueuedTaskEntry newAttempt(String queue, String avoids) {
+            submitted.setHasValue(false);
+            return newAttempt(queue, avoids, null, entry.task);
+        }
+
+        /** The tasks of an in-process grid each get a thread, so that they can be interrupted one by one. */
+        @Override
+        public @Nullable QueuedTaskEntry batchableEntry() {
+            boolean isSmall = entry.task != null && entry.task.length <= TaskBatch.MAX_ITEM_BYTES;
+            return isSmall && isRepeatable && !trusted.areInProcess() ? entry : null;
+        }
+
+        @Override
+        public QueuedTaskEntry newBatchAttempt(String queue, List<byte[]> tasks) {
+            return newAttempt(queue, "", tasks.size(), TaskBatch.encode(tasks));
+        }
+
+        private QueuedTaskEntry newAttempt(
+                String queue, String avoids, @Nullable Integer count, byte @Nullable [] task) {
+            QueuedTaskEntry attempt = entry.withoutTask();
+            attempt.count = count;
+            attempt.number = number();
+            attempt.attempt = ThreadLocalRandom.current().nextLong();
+            attempt.queue = queue;
+            attempt.avoids = avoids;
+            attempt.task = task;
+            JobKey key = trusted.key();
+            attempt.proof = key == null ? null : key.proof(attempt);
+            return attempt;
+        }
+
+        @Override
+        public boolean isRepeatable() {
+            return isRepeatable;
+        }
+
+        @Override
+        public int maxRetries() {
+            return submitted.future().maxRetries();
+        }
+
+        @Override
+        public boolean isDone() {
+            return submitted.future().isDone();
+        }
+
+        @Override
+        public void addHistory(String line) {
+            submitted.future().addHistory(DeathCertificate.cleaned(line, DeathCertificate.MAX_LINE));
+        }
+
+        @Override
+        public void onArrival(TaskResultEntry result) {
+            submitted.setHasValue(TaskCounters.hasReturned(result.kind));
+        }
+
+        @Override
+        public CompletableFuture<ResultVote> read(TaskResultEntry result, boolean isTrusted, long arrivedNanos) {
+            submitted.future().recordAttempt();
+            TaskFuture<?> trial = submitted.future().newScratchFuture();
+            reading = trial;
+            if (isDone()) {
+                trial.cancel(false);
+            }
+            var vote = new CompletableFuture<ResultVote>();
+            outcomes.read(
+                    result,
+                    isTrusted,
+                    arrivedNanos,
+                    submitted.future(),
+                    trial,
+                    () -> vote.complete(voteOf(result, trial)));
+            return vote;
+        }
+
+        void stopReading() {
+            TaskFuture<?> trial = reading;
+            if (trial != null) {
+                trial.cancel(false);
+            }
+        }
+
+        private static ResultVote voteOf(ResultEntry result, TaskFuture<?> trial) {
+            if (!trial.isDone()) {
+                return new ResultVote(result, null, new TaskFailed("cannot read the task's result"), false);
+            }
+            Throwable failure = trial.isCancelled() ? new CancellationException() : trial.failure();
+            if (failure == null) {
+                return new ResultVote(result, trial.join(), null, false);
+            }
+            boolean isRefused =
+                    TaskCounters.hasReturned(result.kind) && failure.getCause() instanceof ResultRefusedException;
+            return new ResultVote(result, null, failure, isRefused);
+        }
+
+        @Override
+        public void end(List<ResultVote> agreeing) {
+            if (lifecycle.finish(number()) == null) {
+                return;
+            }
+            try {
+                agreeing.forEach(each -> outcomes.onAccepted(each.result()));
+                complete(submitted.future(), agreeing.get(0));
+            } finally {
+                lifecycle.end(submitted);
+            }
+        }
+
+        private void complete(TaskFuture<?> future, ResultVote vote) {
+            future.setWorker(vote.result().worker);
+            if (!future.isDone()) {
+                future.setResult(vote.result().kind, ResultReader.sizeOf(vote.result()));
+            }
+            Throwable failure = vote.failure();
+            if (vote.isCancellation() || future.isCancelled()) {
+                lifecycle.counters().cancelled();
+                future.cancel(false);
+            } else if (failure == null) {
+                future.succeed(vote.value());
+            } else {
+                lifecycle.counters().failed();
+                future.fail(failure);
+            }
+        }
+
+        @Override
+        public void fail(Throwable why) {
+            lifecycle.fail(submitted, outcomes.toFailure(why));
+        }
+
+        @Override
+        public void withdrawn() {
+            lifecycle.drop(submitted);
+        }
+    }
+}

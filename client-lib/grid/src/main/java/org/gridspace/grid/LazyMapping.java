@@ -1,0 +1,180 @@
+package org.gridspace.grid;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.gridspace.grid.MapBatchResult.Part;
+import org.gridspace.grid.MapPlan.Delivery;
+import org.gridspace.task.GridFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@link Mapping}: collects the settings of a {@code map} call, starts a {@link MapRun} and converts its
+ * output to the results that the program receives.
+ */
+final class LazyMapping<R extends @Nullable Object> implements Mapping<R> {
+    private final MapJobContext target;
+    private final Stream<?> source;
+    private final GridFunction<?, ? extends R> function;
+    private boolean isOrdered = true;
+    private int batchSize;
+    private ProgressOptions progress = ProgressOptions.NONE;
+    private boolean hasStarted;
+
+    /** Converts the element at an offset of a part to what the program receives. */
+    @FunctionalInterface
+    private interface View<V extends @Nullable Object> {
+        V at(Part part, int offset);
+    }
+
+    LazyMapping(MapJobContext target, Stream<?> source, GridFunction<?, ? extends R> function) {
+        this.target = target;
+        this.source = Objects.requireNonNull(source);
+        this.function = Objects.requireNonNull(function);
+    }
+
+    @Override
+    public Mapping<R> unordered() {
+        requireUnstarted();
+        isOrdered = false;
+        return this;
+    }
+
+    @Override
+    public Mapping<R> batch(int elements) {
+        requireUnstarted();
+        if (elements < 1) {
+            throw new IllegalArgumentException("a batch must have at least 1 element, but the size was " + elements);
+        }
+        batchSize = elements;
+        return this;
+    }
+
+    @Override
+    public Mapping<R> progress(String label) {
+        requireUnstarted();
+        progress = progress.withBar(label);
+        return this;
+    }
+
+    @Override
+    public Mapping<R> onProgress(Consumer<? super Progress> listener) {
+        requireUnstarted();
+        progress = progress.withListener(listener);
+        return this;
+    }
+
+    private void requireUnstarted() {
+        if (hasStarted) {
+            throw new IllegalStateException("this mapping has already been started; call map again for another run");
+        }
+    }
+
+    private MapPlan start(Delivery delivery, @Nullable BinaryOperator<R> reducer) {
+        requireUnstarted();
+        hasStarted = true;
+        return new MapPlan(function, reducer, delivery, isOrdered, batchSize, progress);
+    }
+
+    private MapRun run(MapPlan plan) {
+        return new MapRun(target, plan, source.sequential().spliterator());
+    }
+
+    @Override
+    public List<R> toList() {
+        List<R> results = new ArrayList<>();
+        forEach(start(Delivery.LIST, null), results::add);
+        return Collections.unmodifiableList(results);
+    }
+
+    @Override
+    public R reduce(R identity, BinaryOperator<R> reducer) {
+        List<R> total = new ArrayList<>(Collections.singletonList(identity));
+        forEach(
+                start(Delivery.REDUCED, Objects.requireNonNull(reducer)),
+                value -> total.set(0, reducer.apply(total.get(0), value)));
+        return total.get(0);
+    }
+
+    private void forEach(MapPlan plan, Consumer<R> action) {
+        try (source;
+                MapRun run = run(plan)) {
+            for (Part part = run.next(); part != null; part = run.next()) {
+                for (int i = 0; i < part.values().size(); i++) {
+                    action.accept(valueAt(part, i));
+                }
+            }
+        }
+    }
+
+    @SuppressWarnings({"unchecked", "NullAway"}) // the function has returned the value as an R
+    private R valueAt(Part part, int offset) {
+        return (R) part.values().get(offset);
+    }
+
+    @Override
+    public Stream<R> stream() {
+        return stream(Delivery.STREAM, this::valueAt);
+    }
+
+    @Override
+    public Stream<Outcome<R>> outcomes() {
+        return stream(
+                Delivery.OUTCOMES,
+                (part, offset) -> new Outcome<>(
+                        part.index() + offset, part.failure() == null ? valueAt(part, offset) : null, part.failure()));
+    }
+
+    private <V extends @Nullable Object> Stream<V> stream(Delivery delivery, View<V> view) {
+        var results = new Results<>(run(start(delivery, null)), view);
+        return StreamSupport.stream(results, false).onClose(results::close);
+    }
+
+    /** Yields the results one by one. It ends the run after the last result, and after any exception. */
+    private final class Results<V extends @Nullable Object> extends Spliterators.AbstractSpliterator<V> {
+        private final MapRun run;
+        private final View<V> view;
+        private @Nullable Part part;
+        private int offset;
+        private boolean isComplete;
+
+        Results(MapRun run, View<V> view) {
+            super(Long.MAX_VALUE, isOrdered ? Spliterator.ORDERED : 0);
+            this.run = run;
+            this.view = view;
+        }
+
+        @Override
+        public boolean tryAdvance(Consumer<? super V> action) {
+            boolean hasAdvanced = false;
+            try {
+                if (!isComplete && (part == null || offset == part.count())) {
+                    part = run.next();
+                    offset = 0;
+                    isComplete = part == null;
+                }
+                if (part != null) {
+                    action.accept(view.at(part, offset++));
+                    hasAdvanced = true;
+                }
+                return hasAdvanced;
+            } finally {
+                if (!hasAdvanced) {
+                    close();
+                }
+            }
+        }
+
+        void close() {
+            run.close();
+            source.close();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package org.gridspace.grid;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.gridspace.travel.batch.PackedValues;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The validated result of a {@link org.gridspace.travel.batch.MapBatch}, which is one batch of a {@code map} call.
+ * Immutable.
+ *
+ * @param ranNanos the running time that the worker reports, or 0 if there is none
+ * @param count the number of finished elements, at least 1
+ * @param parts the outcomes of these elements, in order
+ */
+record MapBatchResult(long ranNanos, int count, List<Part> parts) {
+    /**
+     * The results of consecutive elements, or the failure of one element.
+     *
+     * @param index the position of the first element in the source
+     * @param values one value for each element, or a single one if they were reduced; empty for a failure
+     */
+    record Part(
+            long index,
+            int count,
+            PackedValues values,
+            @Nullable Throwable failure) {
+        static Part ofValue(long index, int count, @Nullable Object value) {
+            var values = new PackedValues.Builder();
+            values.add(value);
+            return new Part(index, count, values.build(), null);
+        }
+
+        static Part ofFailure(long index, Throwable failure) {
+            return new Part(index, 1, new PackedValues.Builder().build(), failure);
+        }
+    }
+
+    /** Returns the reply that consists of one part, without a running time. */
+    static MapBatchResult of(Part part) {
+        return new MapBatchResult(0, part.count(), List.of(part));
+    }
+
+    /** Reads what a worker, which may be untrusted, has returned for a slice. Returns null if it is malformed. */
+    static @Nullable MapBatchResult parse(@Nullable Object result, ElementSlice slice, boolean isReduced) {
+        if (!(result instanceof Object[] items) || items.length % 2 == 0 || !(items[0] instanceof Long ranNanos)) {
+            return null;
+        }
+        List<Part> parts = new ArrayList<>();
+        int done = 0;
+        for (int i = 1; i < items.length; i += 2) {
+            Part part = items[i] instanceof Integer count
+                    ? part(slice.index() + done, count, items[i + 1], isReduced)
+                    : null;
+            if (part == null || part.count() > slice.count() - done) {
+                return null;
+            }
+            parts.add(part);
+            done += part.count();
+        }
+        return done == 0 ? null : new MapBatchResult(Math.max(0, ranNanos), done, parts);
+    }
+
+    private static @Nullable Part part(long index, int count, @Nullable Object content, boolean isReduced) {
+        if (count <= 0) {
+            return count == 0 && content instanceof Throwable failure ? Part.ofFailure(index, failure) : null;
+        } else if (isReduced) {
+            return Part.ofValue(index, count, content);
+        }
+        PackedValues values = PackedValues.ofArray(content);
+        return values == null || values.size() != count ? null : new Part(index, count, values, null);
+    }
+}

@@ -1,0 +1,86 @@
+package org.gridspace.grid;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the number of elements for the next batch of a {@code map} call, based on the run time and size of finished
+ * batches. Confined to one thread.
+ */
+final class MapBatchSizer {
+    /** The size that the elements or the results of one batch should not exceed. */
+    static final long TARGET_BYTES = 1 << 20;
+
+    static final int MAX_SIZE = 1 << 22;
+
+    private static final Duration TARGET_TIME = Duration.ofMillis(500);
+    private static final int LIMIT_FACTOR = 4;
+
+    /** A deadline also covers the time for which a batch waits behind others. */
+    private static final int BATCHES_PER_DEADLINE = 16;
+
+    private static final int REPRODUCIBLE_DIVISOR = 64;
+    private static final int MAX_REPRODUCIBLE_SIZE = 1 << 16;
+
+    private final long targetNanos;
+    private int size = 1;
+    private long shrunkAtNanos;
+
+    /** @param deadline the job's deadline for each task, or null if there is none */
+    MapBatchSizer(@Nullable Duration deadline, long nowNanos) {
+        Duration allowed = deadline == null ? TARGET_TIME : deadline.dividedBy(BATCHES_PER_DEADLINE);
+        this.targetNanos = (allowed.compareTo(TARGET_TIME) < 0 ? allowed : TARGET_TIME).toNanos();
+        this.shrunkAtNanos = nowNanos;
+    }
+
+    /** Returns a size that depends only on the index of the batch's first element, and so is the same in every run. */
+    static int reproducibleSize(long index) {
+        return (int) Math.max(1, Math.min(MAX_REPRODUCIBLE_SIZE, index / REPRODUCIBLE_DIVISOR));
+    }
+
+    /** Returns the time after which a batch stops and returns what it has. */
+    long limitNanos() {
+        return LIMIT_FACTOR * targetNanos;
+    }
+
+    /**
+     * Returns the size of the next batch. Batches get smaller towards the end, so that all slots finish together.
+     *
+     * @param remaining the number of elements that have not been submitted, or a negative number if it is unknown
+     * @param window the number of batches that may be unfinished, which is about twice the number of slots
+     */
+    int next(long remaining, int window) {
+        return remaining < 0 ? size : (int) Math.max(1, Math.min(size, remaining / window));
+    }
+
+    /**
+     * Learns from a finished batch.
+     *
+     * @param count the number of elements that the batch finished
+     * @param resultBytes the size of their results, or 0 if it does not depend on their number
+     */
+    void onFinished(int count, long ranNanos, long resultBytes, long submittedNanos, long nowNanos) {
+        double byTime = (double) count * targetNanos / Math.max(1, ranNanos);
+        double byBytes = (double) count * TARGET_BYTES / Math.max(1, resultBytes);
+        int fitting = (int) Math.min(MAX_SIZE, Math.min(byTime, byBytes));
+        if (ranNanos >= limitNanos()) {
+            shrink(1, nowNanos); // the average says nothing about elements that have just turned expensive
+        } else if (fitting < count) {
+            shrink(fitting, nowNanos);
+        } else if (submittedNanos - shrunkAtNanos >= 0) { // an older batch describes elements that have been passed
+            size = Math.max(size, Math.min(fitting, 2 * count));
+        }
+    }
+
+    /** Learns from a batch that failed as a whole, which may have been too large for a limit of its worker. */
+    void onFailed(int count, long nowNanos) {
+        shrink(count / 2, nowNanos);
+    }
+
+    private void shrink(int to, long nowNanos) {
+        if (to < size) {
+            size = Math.max(1, to);
+            shrunkAtNanos = nowNanos;
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package org.gridspace.grid;
+
+import org.gridspace.job.Scheduling;
+import org.gridspace.travel.batch.MapBatch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The job to which a {@code map} call submits its batches. Immutable.
+ *
+ * @param submitter submits the batches
+ * @param scheduling the job's scheduling options
+ * @param line the terminal line that shows the progress bar
+ * @param serializes whether the elements are known to be sent to another process, so that their size matters
+ */
+record MapJobContext(Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes) {
+    /** Submits a batch as a task. */
+    @FunctionalInterface
+    interface Submitter {
+        /** @param maxRetries the most times that the task may be retried, whatever the job's options allow */
+        GridFuture<@Nullable Object> submit(MapBatch batch, int maxRetries);
+    }
+
+    /** Returns a target that needs nothing but the public methods of the executor. */
+    static MapJobContext of(GridExecutor pool) {
+        return new MapJobContext(
+                (batch, maxRetries) -> pool.submit(batch), Scheduling.STANDARD, StatusLine.onStandardError(), false);
+    }
+}

@@ -1,0 +1,277 @@
+package org.gridspace.grid;
+
+import java.util.Objects;
+import java.util.Spliterator;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import org.gridspace.failure.GridException;
+import org.gridspace.failure.TaskFailed;
+import org.gridspace.failure.WorkerLost;
+import org.gridspace.grid.MapBatchResult.Part;
+import org.gridspace.grid.MapPlan.Delivery;
+import org.gridspace.grid.RunningBatches.Finished;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.travel.batch.MapBatch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes a {@code map} call on the thread that asks for its results. It submits the elements in batches, collects the
+ * results, and resubmits the elements that a batch left unfinished. Confined to one thread, except for {@link #close}.
+ */
+final class MapRun implements AutoCloseable {
+    private static final int MAX_DEATHS = 10;
+
+    /** The number of parts into which a failed batch is split, in order to find the element that caused the failure. */
+    private static final int SPLIT = 8;
+
+    /** A stream stops submitting when it holds this many windows of results that cannot be delivered yet. */
+    private static final int HELD_WINDOWS = 4;
+
+    private final MapJobContext target;
+    private final MapPlan plan;
+    private final MapInputSource source;
+    private final MapBatchSizer sizer;
+    private final MapWindow window;
+    private final RunningBatches running = new RunningBatches();
+    private final MapResultBuffer parts;
+    private final ProgressReporter progress;
+    private final long maxBytes = Runtime.getRuntime().maxMemory() / 8;
+    private final boolean hasQuorum;
+
+    /** Whether each task returns the result of one element as it is, for the job's own comparison of results. */
+    private final boolean isBare;
+
+    /** Whether batch boundaries must not depend on time, because random numbers or the votes of workers do. */
+    private boolean isReproducible;
+
+    private long failedIndex = Long.MAX_VALUE;
+    private long resultBytesEach;
+    private long done;
+    private int deaths;
+    private long waitedAtNanos = System.nanoTime();
+    private long reportedAtNanos = waitedAtNanos - ProgressReporter.PERIOD_NANOS;
+
+    MapRun(MapJobContext target, MapPlan plan, Spliterator<?> elements) {
+        this.target = target;
+        this.plan = plan;
+        var sizes = new ElementSizeEstimator();
+        this.source = new MapInputSource(elements, target.serializes() ? sizes::bytesOf : element -> Long.BYTES);
+        this.sizer = new MapBatchSizer(target.scheduling().deadline(), waitedAtNanos);
+        this.window =
+                plan.delivery().isStream() && target.serializes() ? MapWindow.ofStream(maxBytes) : new MapWindow();
+        this.parts = new MapResultBuffer(plan.isOrdered());
+        this.progress = new ProgressReporter(plan.progress(), target.line());
+        this.hasQuorum = target.scheduling().needs().quorum() > 1;
+        this.isBare = hasQuorum && target.scheduling().same() != null;
+        this.isReproducible = hasQuorum;
+    }
+
+    /**
+     * Waits for the next outcomes. Returns a failure only if the program has asked for outcomes.
+     *
+     * @return the next part, or null after the last one
+     */
+    @Nullable
+    Part next() {
+        while (true) {
+            if (running.isCancelled() || Thread.currentThread().isInterrupted()) {
+                throw new CancellationException(
+                        "the mapping was closed or its thread was interrupted; its tasks were cancelled");
+            }
+            reportIfDue();
+            for (Finished batch = running.poll(); batch != null; batch = running.poll()) {
+                onFinished(batch);
+            }
+            boolean maySubmitMore = submitSome();
+            Part part = parts.poll();
+            if (part != null) {
+                return deliverable(part);
+            } else if (!maySubmitMore && running.size() == 0) {
+                progress.report(done, done);
+                return null;
+            } else if (!maySubmitMore) {
+                await();
+            }
+        }
+    }
+
+    private Part deliverable(Part part) {
+        Throwable failure = part.failure();
+        if (failure != null && plan.delivery() != Delivery.OUTCOMES) {
+            throw new ElementFailed(part.index(), failure, "");
+        }
+        return part;
+    }
+
+    private void reportIfDue() {
+        long now = System.nanoTime();
+        if (now - reportedAtNanos >= ProgressReporter.PERIOD_NANOS) {
+            reportedAtNanos = now;
+            progress.report(done, source.total());
+        }
+    }
+
+    private void await() {
+        Finished batch = running.await(ProgressReporter.PERIOD_NANOS);
+        waitedAtNanos = System.nanoTime();
+        if (batch != null) {
+            onFinished(batch);
+        } else if (running.size() >= window.size()) {
+            window.onSilence(ProgressReporter.PERIOD_NANOS);
+        }
+    }
+
+    /** Submits batches for a limited time. Returns whether the time ran out, so that there may be room for more. */
+    private boolean submitSome() {
+        long startNanos = System.nanoTime();
+        while (hasRoom()) {
+            boolean isFixed = plan.batchSize() > 0;
+            ElementSlice slice =
+                    source.next(nextSize(), isFixed ? Long.MAX_VALUE : MapBatchSizer.TARGET_BYTES, isAdaptive());
+            if (slice == null) {
+                return false;
+            }
+            submit(slice);
+            if (System.nanoTime() - startNanos > ProgressReporter.PERIOD_NANOS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasRoom() {
+        if (running.size() >= window.size() || source.nextIndex() > failedIndex) {
+            return false;
+        } else if (running.size() > 0 && running.bytes() >= maxBytes) {
+            return false;
+        } else if (source.firstReturned() != Long.MAX_VALUE || plan.delivery() == Delivery.LIST) {
+            return true; // the held results may wait for these elements, and a list keeps all results anyway
+        }
+        return running.bytes() + parts.bytes() < maxBytes
+                && (!plan.delivery().isStream() || parts.size() < HELD_WINDOWS * window.size());
+    }
+
+    private boolean isAdaptive() {
+        return plan.batchSize() == 0 && !isReproducible;
+    }
+
+    private int nextSize() {
+        if (isBare) {
+            return 1;
+        } else if (plan.batchSize() > 0) {
+            return plan.batchSize();
+        }
+        return isReproducible
+                ? MapBatchSizer.reproducibleSize(source.nextIndex())
+                : sizer.next(source.remaining(), window.size());
+    }
+
+    /** Submits a batch. A single element fails and is retried like any task; a larger batch is never retried whole. */
+    private void submit(ElementSlice slice) {
+        int retries = target.scheduling().retries();
+        boolean isSingle = slice.count() == 1;
+        int options = (isAdaptive() ? MapBatch.MAY_STOP_EARLY : 0)
+                | (isSingle || hasQuorum ? 0 : MapBatch.CATCHES)
+                | (retries > 0 || plan.delivery() == Delivery.OUTCOMES ? MapBatch.CONTINUES : 0)
+                | (hasQuorum ? 0 : MapBatch.TIMED)
+                | (isBare ? MapBatch.BARE : 0);
+        var batch = new MapBatch(plan.function(), plan.reducer(), slice.values(), options, sizer.limitNanos());
+        long submittedNanos = System.nanoTime();
+        GridFuture<@Nullable Object> future =
+                target.submitter().submit(batch, isSingle ? retries - (slice.isRetry() ? 1 : 0) : 0);
+        isReproducible |= future instanceof TaskFuture<?> task && task.holdsRandom();
+        long bytesEach = slice.bytesEach() + (plan.delivery().isStream() ? resultBytesEach : 0);
+        running.add(slice, future, slice.count() * bytesEach, submittedNanos);
+    }
+
+    private void onFinished(Finished batch) {
+        batch.future().worker().ifPresent(progress::recordWorker);
+        Object result;
+        try {
+            result = batch.future().join();
+        } catch (CompletionException e) {
+            onFailed(batch, Objects.requireNonNullElse(e.getCause(), e));
+            return;
+        } catch (CancellationException e) {
+            if (!batch.hasResult(ResultEntry.Kind.CANCELLED)) {
+                throw e;
+            }
+            onFailed(
+                    batch, new TaskFailed("the task was reported as cancelled, but this program has not cancelled it"));
+            return;
+        }
+        MapBatchResult reply = isBare
+                ? MapBatchResult.of(Part.ofValue(batch.slice().index(), 1, result))
+                : MapBatchResult.parse(result, batch.slice(), plan.reducer() != null);
+        if (reply == null) {
+            onFailed(batch, new TaskFailed("the worker returned a malformed result for a batch of elements"));
+        } else {
+            onReply(batch, reply);
+        }
+    }
+
+    private void onReply(Finished batch, MapBatchResult reply) {
+        ElementSlice slice = batch.slice();
+        long ranNanos = Math.min(reply.ranNanos(), batch.roundTripNanos());
+        long growingBytes = plan.reducer() == null ? batch.resultBytes() : 0;
+        resultBytesEach = growingBytes / reply.count();
+        sizer.onFinished(reply.count(), ranNanos, growingBytes, batch.submittedNanos(), System.nanoTime());
+        window.onFinished(ranNanos, batch.roundTripNanos(), waitedAtNanos - batch.submittedNanos() > 0);
+        source.putBack(slice.part(reply.count(), slice.count()));
+        for (Part part : reply.parts()) {
+            if (part.failure() != null
+                    && slice.count() > 1
+                    && target.scheduling().retries() > 0) {
+                source.putBack(slice.retryOf(part.index()));
+            } else {
+                finish(part, batch.resultBytes() / reply.parts().size());
+            }
+        }
+    }
+
+    private void onFailed(Finished batch, Throwable failure) {
+        ElementSlice slice = batch.slice();
+        boolean isOfGrid = failure instanceof GridException && !batch.hasThrown();
+        boolean isOfBatch = failure instanceof TaskFailed
+                || failure instanceof WorkerLost
+                || batch.hasResult(ResultEntry.Kind.REFUSED);
+        if (isOfGrid && !isOfBatch) { // the space is lost or rejects the job's tasks
+            throw (GridException) failure;
+        } else if (slice.count() > 1) {
+            sizer.onFailed(slice.count(), System.nanoTime());
+            source.putBack(slice.inBatchesOf((slice.count() + SPLIT - 1) / SPLIT));
+            return;
+        }
+        boolean hasDied = isOfGrid
+                && failure instanceof TaskFailed task
+                && task.certificate().isPresent();
+        if (hasDied && plan.delivery() == Delivery.OUTCOMES && ++deaths == MAX_DEATHS) {
+            throw new ElementFailed(
+                    slice.index(),
+                    failure,
+                    "; the mapping was cancelled because " + MAX_DEATHS + " elements have ended their sandbox process");
+        } else if (!isOfGrid) { // an exception carries no running time, but it was at most the round trip
+            long ranNanos = Math.min(batch.roundTripNanos(), sizer.limitNanos() - 1);
+            sizer.onFinished(1, ranNanos, 0, batch.submittedNanos(), System.nanoTime());
+        }
+        finish(Part.ofFailure(slice.index(), failure), batch.resultBytes());
+    }
+
+    private void finish(Part part, long bytes) {
+        done += part.count();
+        Throwable failure = part.failure();
+        if (failure != null && plan.delivery() == Delivery.STREAM) {
+            failedIndex = Math.min(failedIndex, part.index());
+        } else if (failure != null && plan.delivery() != Delivery.OUTCOMES) {
+            throw new ElementFailed(part.index(), failure, "");
+        }
+        parts.add(part, bytes);
+    }
+
+    /** Cancels the unfinished batches and ends the progress bar. */
+    @Override
+    public void close() {
+        running.cancel();
+        progress.close();
+    }
+}

@@ -1,0 +1,98 @@
+package org.gridspace.grid;
+
+import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.gridspace.annotation.PublicApi;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pending {@code map} call, which applies a function to many elements on a grid; see {@link GridExecutor#map(Stream,
+ * org.gridspace.task.GridFunction)}. Nothing runs until {@link #toList}, {@link #stream}, {@link #outcomes} or
+ * {@link #reduce} is called. Only one of these may be called, once. Confined to one thread, which also reads the
+ * source.
+ *
+ * <p>Elements are grouped into batches, and each batch runs as one task. Batch sizes follow the measured time and
+ * size of the elements. The function runs at least once for each element, and exactly one result counts.
+ *
+ * <p>If the thread is interrupted while it waits, the unfinished batches are cancelled and the thread gets a
+ * {@link java.util.concurrent.CancellationException}. A failure of the grid itself is thrown as a
+ * {@link org.gridspace.failure.GridException}, and a function or element that cannot be sent as an
+ * {@link IllegalArgumentException}.
+ *
+ * @param <R> the type of the results
+ */
+@PublicApi
+public interface Mapping<R extends @Nullable Object> {
+    /**
+     * Delivers results as they arrive, instead of in the order of the elements. A slow element then delays no results
+     * of other batches.
+     *
+     * @return this mapping
+     */
+    Mapping<R> unordered();
+
+    /**
+     * Puts a fixed number of elements into each task, however long they take.
+     *
+     * @param elements the number of elements per task, at least 1
+     * @return this mapping
+     * @throws IllegalArgumentException if the number is less than 1
+     */
+    Mapping<R> batch(int elements);
+
+    /**
+     * Shows a progress bar with the rate and the time left on standard error.
+     *
+     * @param label the text in front of the bar
+     * @return this mapping
+     */
+    Mapping<R> progress(String label);
+
+    /**
+     * Adds a listener that is called at the start, about ten times per second, and at the end. It runs on the thread
+     * that reads the results. If it throws an exception, the mapping is cancelled and throws that exception.
+     *
+     * @param listener receives the number of finished elements
+     * @return this mapping
+     */
+    Mapping<R> onProgress(Consumer<? super Progress> listener);
+
+    /**
+     * Runs the mapping and returns all results.
+     *
+     * @return an unmodifiable list, which may contain null
+     * @throws ElementFailed as soon as any element has failed; the rest are cancelled
+     */
+    List<R> toList();
+
+    /**
+     * Returns the results as a lazy stream, whose further stages run in this program. The source is read only a bounded
+     * distance ahead, so it may be infinite. Closing the stream cancels the unfinished batches. When the stream reaches
+     * an element that has failed, it cancels the rest and throws {@link ElementFailed}.
+     *
+     * @return the results
+     */
+    Stream<R> stream();
+
+    /**
+     * Returns a stream like {@link #stream}, but with the value or the failure of each element. It throws
+     * {@link ElementFailed} only for the tenth element that has ended its sandbox process.
+     *
+     * @return one outcome for each element
+     */
+    Stream<Outcome<R>> outcomes();
+
+    /**
+     * Runs the mapping and combines its results. Each batch is reduced on its worker, and this program combines the
+     * values of the batches in order.
+     *
+     * @param identity the value to start from, which is also the result for an empty source
+     * @param reducer an associative function, which is sent to the workers; for an {@linkplain #unordered unordered}
+     *     mapping it must also be commutative
+     * @return the combined value
+     * @throws ElementFailed as soon as any element has failed; the rest are cancelled
+     */
+    R reduce(R identity, BinaryOperator<R> reducer);
+}

@@ -1,0 +1,60 @@
+package org.gridspace.grid;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.annotation.Internal;
+
+/** Turns counts of finished work into {@link Progress}, with the rate over the recent past. Thread-safe. */
+@Internal
+public final class ProgressMeter {
+    /** The rate covers at least this time and {@link #MIN_SAMPLES} changes of the count, or else the whole run. */
+    private static final long RECENT_NANOS = 10_000_000_000L;
+
+    private static final int MIN_SAMPLES = 20;
+    private static final int MAX_WORKERS = 100_000;
+
+    private final long startNanos;
+    private final Set<String> workers = ConcurrentHashMap.newKeySet();
+    private final Deque<Sample> samples = new ArrayDeque<>(); // guarded by this
+
+    private record Sample(long done, long nanos) {}
+
+    /** Creates a meter for work that has started at the given {@link System#nanoTime}. */
+    public ProgressMeter(long startNanos) {
+        this.startNanos = startNanos;
+        samples.add(new Sample(0, startNanos));
+    }
+
+    /** Records that the named worker has returned a result. */
+    void recordWorker(String name) {
+        if (workers.size() < MAX_WORKERS) {
+            workers.add(name);
+        }
+    }
+
+    /**
+     * Returns the progress at the given time.
+     *
+     * @param total the total, or a negative number if it is unknown
+     */
+    public synchronized Progress measure(long done, long total, long nowNanos) {
+        if (done != samples.getLast().done) {
+            samples.add(new Sample(done, nowNanos));
+        }
+        while (samples.size() > MIN_SAMPLES && samples.getLast().nanos - samples.getFirst().nanos > RECENT_NANOS) {
+            samples.removeFirst();
+        }
+        Sample since = samples.getFirst();
+        double perSecond = nowNanos == since.nanos ? 0 : (done - since.done) * 1e9 / (nowNanos - since.nanos);
+        return new Progress(
+                done,
+                total < 0 ? OptionalLong.empty() : OptionalLong.of(total),
+                Duration.ofNanos(nowNanos - startNanos),
+                perSecond,
+                workers.size());
+    }
+}

@@ -1,0 +1,60 @@
+package org.gridspace.grid;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.regex.Pattern;
+
+/**
+ * Looks for evidence that a jar is or contains a published library. Package names are not used as evidence, because the
+ * user's own private projects, like libraries, can have package names that differ from the program's. Stateless.
+ */
+final class PublishedJarDetector {
+    private static final Pattern LICENSE_FILE = Pattern.compile("(?i)META-INF/(licen[sc]e|notice|copying).*");
+    private static final Pattern EMBEDDED_POM = Pattern.compile("META-INF/maven/.+/pom\\.xml");
+    private static final Pattern BUNDLE_HEADER = Pattern.compile("(?m)^Bundle-(License|SymbolicName):");
+
+    /** Matches the download caches of Gradle, Ivy and Coursier. */
+    private static final Pattern DOWNLOAD_CACHE =
+            Pattern.compile("/(modules-2/files-2\\.1|\\.ivy2/cache|(?i:coursier)/(cache/)?v1/https?)/");
+
+    private PublishedJarDetector() {}
+
+    /** Returns whether a jar is a release that a build tool has downloaded, rather than built on this machine. */
+    static boolean isDownloaded(Path jar) throws IOException {
+        Path real = jar.toRealPath();
+        Path version = real.getParent();
+        Path artifact = version == null ? null : version.getParent();
+        String path = real.toUri().getPath();
+        if (version == null || artifact == null || path.contains("-SNAPSHOT")) {
+            return false;
+        }
+        boolean isInMavenRepository =
+                Files.exists(version.resolve(artifact.getFileName() + "-" + version.getFileName() + ".pom"));
+        return isInMavenRepository
+                ? !Files.exists(artifact.resolve("maven-metadata-local.xml")) // written by mvn install
+                : DOWNLOAD_CACHE.matcher(path).find();
+    }
+
+    /** Returns whether the metadata of a jar has a license or describes an OSGi bundle. */
+    static boolean hasLibraryMetadata(Collection<String> names, ResourceAllowList.FileSource files) throws IOException {
+        for (String name : names) {
+            if (LICENSE_FILE.matcher(name).matches()
+                    || name.equals("META-INF/MANIFEST.MF")
+                            && BUNDLE_HEADER.matcher(text(name, files)).find()
+                    || EMBEDDED_POM.matcher(name).matches() && text(name, files).contains("</license>")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String text(String name, ResourceAllowList.FileSource files) throws IOException {
+        try (InputStream in = files.open(name)) {
+            return new String(in.readNBytes(CredentialScanner.MAX_BYTES), StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package org.gridspace.grid;
+
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.job.ResultEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the submitted batches of a {@code map} call and returns them in the order in which they finish. Confined to
+ * one thread, except for {@link #cancel}.
+ */
+final class RunningBatches {
+    private final Set<GridFuture<?>> futures = ConcurrentHashMap.newKeySet();
+    private final BlockingQueue<Finished> finished = new LinkedBlockingQueue<>();
+    private volatile boolean isCancelled;
+    private long bytes;
+
+    /**
+     * A batch whose future is done.
+     *
+     * @param reservedBytes the memory that was reserved for its elements and results
+     */
+    record Finished(
+            ElementSlice slice,
+            GridFuture<@Nullable Object> future,
+            long reservedBytes,
+            long submittedNanos,
+            long finishedNanos) {
+        long roundTripNanos() {
+            return finishedNanos - submittedNanos;
+        }
+
+        /** Returns the serialized size of the result, or 0 if it is unknown. */
+        long resultBytes() {
+            return future instanceof TaskFuture<?> task ? task.resultBytes() : 0;
+        }
+
+        /** See {@link TaskFuture#hasResult}. */
+        boolean hasResult(ResultEntry.Kind kind) {
+            return future instanceof TaskFuture<?> task && task.hasResult(kind);
+        }
+
+        /** See {@link TaskFuture#hasTaskThrown}. */
+        boolean hasThrown() {
+            return future instanceof TaskFuture<?> task && task.hasTaskThrown();
+        }
+    }
+
+    void add(ElementSlice slice, GridFuture<@Nullable Object> future, long reservedBytes, long submittedNanos) {
+        futures.add(future);
+        bytes += reservedBytes;
+        Runnable onDone =
+                () -> finished.add(new Finished(slice, future, reservedBytes, submittedNanos, System.nanoTime()));
+        if (future instanceof TaskFuture<?> task) {
+            task.onDone(done -> onDone.run()); // needs no callback thread, which a closed grid does not have
+        } else {
+            future.whenComplete((value, failure) -> onDone.run());
+        }
+        if (isCancelled) {
+            future.cancel(true);
+        }
+    }
+
+    /** Returns the number of batches that have not been handed back. */
+    int size() {
+        return futures.size();
+    }
+
+    /** Returns the memory that is reserved for these batches. */
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns a finished batch, or null if there is none. */
+    @Nullable
+    Finished poll() {
+        return forget(finished.poll());
+    }
+
+    /**
+     * Waits for a finished batch, and returns null if the time runs out. A fork-join pool adds a thread meanwhile.
+     *
+     * @throws CancellationException if the thread is interrupted; its interrupt status is preserved
+     */
+    @Nullable
+    Finished await(long nanos) {
+        var wait = new Wait(nanos);
+        try {
+            try {
+                ForkJoinPool.managedBlock(wait);
+            } catch (RejectedExecutionException e) {
+                wait.block(); // the pool is at its thread limit; wait anyway
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted while waiting for a mapping; its tasks were cancelled");
+        }
+        return forget(wait.batch);
+    }
+
+    private @Nullable Finished forget(@Nullable Finished batch) {
+        if (batch != null) {
+            futures.remove(batch.future);
+            bytes -= batch.reservedBytes;
+        }
+        return batch;
+    }
+
+    /** Cancels all batches, including those that are added later. */
+    void cancel() {
+        isCancelled = true;
+        futures.forEach(future -> future.cancel(true));
+    }
+
+    boolean isCancelled() {
+        return isCancelled;
+    }
+
+    private final class Wait implements ForkJoinPool.ManagedBlocker {
+        private final long nanos;
+        private @Nullable Finished batch;
+
+        Wait(long nanos) {
+            this.nanos = nanos;
+        }
+
+        @Override
+        public boolean block() throws InterruptedException {
+            batch = finished.poll(nanos, TimeUnit.NANOSECONDS);
+            return true;
+        }
+
+        @Override
+        public boolean isReleasable() {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package org.gridspace.grid.dispatch;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.gridspace.client.Query;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.Survey;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.job.OfferEntry;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.WorkerOfferEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assigns the tasks of one job to the workers that have offered to run them. Runs on a dedicated thread. Polls the
+ * offers only while there are unfinished tasks. Thread-safe.
+ */
+final class AssignmentDispatch implements TaskDispatch {
+    private static final int MAX_CLEARED = 10_000;
+    private static final Logger LOG = System.getLogger(AssignmentDispatch.class.getName());
+    private static final long POLL_MILLIS = 200;
+
+    /**
+     * The time to wait for more offers after the first. Workers respond to an announcement at almost the same time, and
+     * the first should not get all tasks.
+     */
+    private static final long OFFER_WAIT_MILLIS = 150;
+
+    private final SpaceClient client;
+    private final UUID job;
+    private final ScheduledThreadPoolExecutor thread;
+    private final TaskScheduler scheduler; // guarded by this, as are the fields below
+    private boolean isPolling;
+    private boolean isReadingOffers;
+    private boolean hasOffers;
+    private boolean mayAssign;
+    private boolean isClosed;
+
+    /** @param schedulerFactory creates the scheduler from an executor that runs actions under this object's lock */
+    AssignmentDispatch(SpaceClient client, UUID job, String name, Function<Executor, TaskScheduler> schedulerFactory) {
+        this.client = client;
+        this.job = job;
+        this.thread = new ScheduledThreadPoolExecutor(
+                1, DaemonThreads.named("gridspace-assignments-" + name), new ThreadPoolExecutor.DiscardPolicy());
+        this.scheduler = schedulerFactory.apply(this::enqueue);
+    }
+
+    private void enqueue(Runnable step) {
+        thread.execute(() -> run(step));
+    }
+
+    private void schedule(long millis, Runnable step) {
+        thread.schedule(() -> run(step), millis, TimeUnit.MILLISECONDS);
+    }
+
+    private synchronized void run(Runnable step) {
+        try {
+            if (!isClosed) {
+                step.run();
+            }
+            if (!isClosed && mayAssign) {
+                scheduler.grant();
+            }
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, "Unexpected error while assigning tasks; the dispatcher continues", e);
+        }
+    }
+
+    /** Sets the total size of the job's inputs in bytes. */
+    void setInputBytes(long bytes) {
+        enqueue(() -> scheduler.selector().setInputBytes(bytes));
+    }
+
+    @Override
+    public void submit(TaskRunRequest order) {
+        enqueue(() -> {
+            scheduler.add(order);
+            if (!isPolling) {
+                isPolling = true;
+                poll();
+            }
+        });
+    }
+
+    private void poll() {
+        isPolling = !scheduler.isEmpty();
+        if (!isPolling) {
+            return;
+        }
+        schedule(mayAssign ? POLL_MILLIS : POLL_MILLIS / 4, this::poll);
+        scheduler.reconsider();
+        if (!isReadingOffers) {
+            isReadingOffers = true;
+            new Survey(client)
+                    .all(List.of(Query.of(WorkerOfferEntry.class).where("job").is(job)), WorkerSelector.MAX_OFFERS)
+                    .whenComplete((offers, failure) -> enqueue(() -> onOffers(failure == null ? offers : null)));
+        }
+    }
+
+    /**
+     * Updates the known offers.
+     *
+     * @param offers the current offers, or null if the query failed, in which case the previous offers are kept
+     */
+    private void onOffers(@Nullable List<WorkerOfferEntry> offers) {
+        isReadingOffers = false;
+        if (offers != null) {
+            scheduler.selector().updateOffers(offers);
+            if (!hasOffers && !offers.isEmpty()) {
+                hasOffers = true;
+                schedule(OFFER_WAIT_MILLIS, () -> mayAssign = true);
+            }
+        }
+    }
+
+    @Override
+    public @Nullable Runnable onResult(TaskResultEntry result) {
+        enqueue(() -> scheduler.onResult(result));
+        return null;
+    }
+
+    @Override
+    public void withdraw(DispatchedTask task, boolean stops) {
+        enqueue(() -> scheduler.end(task.number(), stops));
+        task.withdrawn();
+    }
+
+    @Override
+    public synchronized String whereIs(DispatchedTask task) {
+        return scheduler.whereIs(task.number());
+    }
+
+    @Override
+    public Set<Integer> withdrawUnstarted() {
+        var cancelled = new CompletableFuture<Set<Integer>>();
+        thread.execute(() -> {
+            synchronized (this) {
+                cancelled.complete(scheduler.cancelUnassigned());
+            }
+        });
+        return thread.isShutdown() ? Set.of() : cancelled.join();
+    }
+
+    @Override
+    public synchronized List<String> explain() {
+        return Stream.concat(scheduler.selector().workerLines().stream(), scheduler.quorumReport().stream())
+                .toList();
+    }
+
+    @Override
+    public synchronized List<String> quorumReport() {
+        return scheduler.quorumReport();
+    }
+
+    /**
+     * Stops the dispatcher. The future completes when the job's results and offers have been removed from the space.
+     */
+    @Override
+    public synchronized CompletableFuture<?> close() {
+        isClosed = true;
+        thread.shutdown();
+        return CompletableFuture.allOf(
+                client.clear(ResultEntry.template(job), MAX_CLEARED),
+                client.clear(OfferEntry.template(job), MAX_CLEARED));
+    }
+}

@@ -1,0 +1,39 @@
+package org.gridspace.grid.dispatch;
+
+import org.gridspace.job.Owner;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.WorkerOfferEntry;
+
+/**
+ * Gives the task dispatcher access to the job's master, for example to ask which workers the job trusts. Thread-safe.
+ */
+public interface DispatchContext {
+    /** Returns whether the job trusts the workers of an owner. */
+    boolean trusts(Owner owner);
+
+    /** Returns whether only trusted workers may run the job's tasks. */
+    boolean isForTrustedWorkersOnly();
+
+    /** Returns the name of the queue that only trusted workers can use. */
+    String trustedQueue();
+
+    /** Returns whether the given owner has signed that the result is the outcome of the given attempt. */
+    boolean isAttested(Owner owner, QueuedTaskEntry attempt, TaskResultEntry result);
+
+    /** Returns the owner who has signed an offer, or {@link Owner#UNPROVEN}. */
+    Owner ownerOf(WorkerOfferEntry offer);
+
+    /**
+     * Returns whether the grid has a worker that could run a task now. May block.
+     *
+     * @param otherThan the ID of a worker that does not count, or empty
+     */
+    boolean hasWorker(DispatchedTask task, boolean mustBeTrusted, String otherThan);
+
+    /** Releases a result that will not be read. May block. */
+    void discard(TaskResultEntry result);
+
+    /** Returns whether a result provably comes from a trusted worker. */
+    boolean isTrusted(TaskResultEntry result);
+}

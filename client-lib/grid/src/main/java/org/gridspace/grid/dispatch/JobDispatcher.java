@@ -1,0 +1,133 @@
+package org.gridspace.grid.dispatch;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.Scheduling;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.vocabulary.DualClockTime;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the tasks of one job on workers. This is the entry point of the package. Thread-safe. */
+public final class JobDispatcher {
+    private static final long TICK_MILLIS = 1_000;
+    private static final long DEADLINE_TICK_MILLIS = 100;
+
+    /** The time for which an incomplete batch waits for further tasks. */
+    private static final long BATCH_PAUSE_MILLIS = 10;
+
+    private final SpaceTaskChannel channel;
+    private final TaskSupervisor supervisor;
+    private final TaskDispatch dispatch;
+    private final long tickMillis;
+    private final List<ScheduledFuture<?>> timers = new ArrayList<>(); // guarded by this
+    private boolean isClosed; // guarded by this
+
+    /**
+     * Creates the dispatcher for a job.
+     *
+     * @param name the job's name
+     * @param lease the lease of the job's entries
+     * @param threads an executor for blocking work
+     */
+    public JobDispatcher(
+            SpaceClient client,
+            UUID job,
+            String name,
+            Scheduling scheduling,
+            Duration lease,
+            DispatchContext context,
+            Executor threads) {
+        LongSupplier clock = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        Executor afterPause = CompletableFuture.delayedExecutor(BATCH_PAUSE_MILLIS, TimeUnit.MILLISECONDS, threads);
+        var toSpace = new SpaceTaskChannel(client, job, lease.toMillis());
+        Function<TaskDispatch.Listener, TaskDispatch> factory = listener -> scheduling.isGranted()
+                ? new AssignmentDispatch(
+                        client,
+                        job,
+                        name,
+                        own -> new TaskScheduler(toSpace, scheduling, context, listener, own, threads, clock))
+                : new QueueDispatch(toSpace, context, listener, threads, afterPause, clock);
+        channel = toSpace;
+        tickMillis = scheduling.deadline() == null ? TICK_MILLIS : DEADLINE_TICK_MILLIS;
+        supervisor = new TaskSupervisor(name, scheduling, context, factory, threads, clock);
+        dispatch = supervisor.dispatch();
+    }
+
+    /**
+     * Starts renewing leases and checking deadlines. Called before the first task is submitted.
+     *
+     * @param timer runs actions that do not block
+     * @param inputBytes the total size of the job's inputs
+     */
+    public synchronized void start(ScheduledExecutorService timer, long inputBytes) {
+        if (dispatch instanceof AssignmentDispatch assigning) {
+            assigning.setInputBytes(inputBytes);
+        }
+        every(channel.tickMillis(), () -> channel.renewLeases(DualClockTime.now()), timer);
+        every(tickMillis, supervisor::tick, timer);
+    }
+
+    private void every(long millis, Runnable action, ScheduledExecutorService timer) {
+        if (!isClosed) {
+            timers.add(timer.scheduleWithFixedDelay(action, millis, millis, TimeUnit.MILLISECONDS));
+        }
+    }
+
+    /** Runs a task. Blocks while too many bytes are on their way to the space. */
+    public void submit(DispatchedTask task) {
+        supervisor.submit(task);
+    }
+
+    /** Withdraws a task whose future was cancelled. If {@code stops} is true, a worker that runs it stops it. */
+    public void withdraw(DispatchedTask task, boolean stops) {
+        dispatch.withdraw(task, stops);
+    }
+
+    /** Forgets a task that has ended in any way, and stops its remaining attempts. */
+    public void forget(DispatchedTask task) {
+        supervisor.forget(task);
+    }
+
+    /** Withdraws the tasks that no worker has started, and returns their numbers. */
+    public Set<Integer> withdrawUnstarted() {
+        return dispatch.withdrawUnstarted();
+    }
+
+    /** Accepts a result without blocking. Returns the action that reads or discards it, which may block, or null. */
+    public @Nullable Runnable onResult(ResultEntry result) {
+        return result instanceof TaskResultEntry ofAttempt ? dispatch.onResult(ofAttempt) : null;
+    }
+
+    /** Returns human-readable lines about the workers that have made offers, and about the quorum. */
+    public List<String> explain() {
+        return dispatch.explain();
+    }
+
+    /** Returns the statistics of quorum checks as human-readable lines; empty if the job has no quorum. */
+    public List<String> quorumReport() {
+        return dispatch.quorumReport();
+    }
+
+    /** Removes the remaining entries of the finished job's tasks from the space. */
+    public CompletableFuture<?> close() {
+        synchronized (this) {
+            isClosed = true;
+            timers.forEach(timer -> timer.cancel(false));
+        }
+        CompletableFuture<?> closed = dispatch.close();
+        channel.close();
+        return closed;
+    }
+}

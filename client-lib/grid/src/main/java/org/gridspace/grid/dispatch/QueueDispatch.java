@@ -1,0 +1,387 @@
+package org.gridspace.grid.dispatch;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskBatch;
+import org.gridspace.job.TaskQueues;
+import org.gridspace.job.TaskResultEntry;
+
+/**
+ * Writes tasks to a queue from which workers pull them, individually or in {@linkplain TaskBatch batches}. Thread-safe.
+ */
+final class QueueDispatch implements TaskDispatch {
+    /** The interval in which a retry that avoids a worker is checked for whether another worker still exists. */
+    static final long CHECK_MILLIS = 5_000;
+
+    /** The time after which a retry may run on any worker, because the other workers may be unable to reach the space. */
+    static final long MAX_AVOIDING_MILLIS = 300_000;
+
+    /** A queued batch is taken back and divided if it exceeds the current limit by this factor. */
+    private static final int OVERSIZE_FACTOR = 4;
+
+    /** The number of tasks after a split that are sent singly, because they may be just as long as the running one. */
+    private static final int ALONE_AFTER_SPLIT = 16;
+
+    private final TaskChannel channel;
+    private final TaskBatcher batcher;
+    private final DispatchContext context;
+    private final Listener listener;
+    private final Executor threads;
+    private final LongSupplier clock;
+
+    /** The current attempt of each task, by task number. */
+    private final Map<Integer, QueuedAttempt> attempts = new ConcurrentHashMap<>();
+
+    private final Set<QueuedAttempt> avoiding = ConcurrentHashMap.newKeySet();
+    private final Set<QueuedAttempt> batches = ConcurrentHashMap.newKeySet();
+
+    /** The tasks that were running when their batch was split, and that only their worker can lease. */
+    private final Set<QueuedAttempt> continued = ConcurrentHashMap.newKeySet();
+
+    /** The tasks that must be stopped if the split of a batch shows that they are running. */
+    private final Set<DispatchedTask> toStop =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    private final AtomicBoolean isDividing = new AtomicBoolean();
+    private long checkedAtMillis; // confined to the thread that calls tick
+
+    /**
+     * @param threads an executor for blocking work
+     * @param afterPause see {@link TaskBatcher}
+     * @param clock returns the current time in milliseconds
+     */
+    QueueDispatch(
+            TaskChannel channel,
+            DispatchContext context,
+            Listener listener,
+            Executor threads,
+            Executor afterPause,
+            LongSupplier clock) {
+        this.channel = channel;
+        this.batcher = new TaskBatcher(this::send, attempts::size, afterPause);
+        this.context = context;
+        this.listener = listener;
+        this.threads = threads;
+        this.clock = clock;
+        this.checkedAtMillis = clock.getAsLong();
+    }
+
+    /** One entry in the queue. */
+    private final class QueuedAttempt implements TaskChannel.Listener {
+        /** The only task, or the tasks of a batch. */
+        final List<TaskRunRequest> orders;
+
+        final TaskRunRequest first;
+        final QueuedTaskEntry entry;
+        final TaskChannel.Attempt sent;
+        final long sinceMillis = clock.getAsLong();
+
+        QueuedAttempt(List<TaskRunRequest> orders, QueuedTaskEntry entry) {
+            this.orders = orders;
+            this.first = orders.get(0);
+            this.entry = entry;
+            this.sent = channel.open(entry);
+        }
+
+        boolean isBatch() {
+            return orders.size() > 1;
+        }
+
+        /** Makes this the current attempt of its tasks. The first task goes last, because {@link #end} checks it. */
+        void begin() {
+            for (int i = orders.size() - 1; i >= 0; i--) {
+                attempts.put(orders.get(i).number(), this);
+            }
+            if (isBatch()) {
+                batches.add(this);
+            }
+        }
+
+        /** Ends this attempt. Returns false if it has already ended. */
+        boolean end() {
+            boolean wasCurrent = attempts.remove(first.number(), this);
+            if (wasCurrent) {
+                orders.forEach(order -> attempts.remove(order.number(), this));
+                avoiding.remove(this);
+                batches.remove(this);
+                continued.remove(this);
+                sent.close();
+            }
+            return wasCurrent;
+        }
+
+        @Override
+        public void onLost() {
+            if (end()) {
+                orders.forEach(listener::onLost);
+            }
+        }
+
+        @Override
+        public void onRejected(Throwable why) {
+            if (end()) {
+                orders.forEach(order -> order.task().fail(why));
+            }
+        }
+    }
+
+    @Override
+    public void submit(TaskRunRequest order) {
+        if (order.isFirst()) {
+            batcher.add(order);
+        } else {
+            send(order, !order.failedAt().isEmpty() && hasOtherWorker(order));
+        }
+    }
+
+    private boolean isForTrusted(TaskRunRequest order) {
+        return order.isRerun() || context.isForTrustedWorkersOnly();
+    }
+
+    private boolean hasOtherWorker(TaskRunRequest order) {
+        return context.hasWorker(order.task(), isForTrusted(order), order.failedAt());
+    }
+
+    private String queueFor(TaskRunRequest order) {
+        return isForTrusted(order) ? context.trustedQueue() : TaskQueues.OPEN;
+    }
+
+    private void send(TaskRunRequest order, boolean avoids) {
+        QueuedTaskEntry entry = order.task().newAttempt(queueFor(order), avoids ? order.failedAt() : "");
+        var attempt = new QueuedAttempt(List.of(order), entry);
+        if (avoids) {
+            avoiding.add(attempt);
+        }
+        send(attempt);
+    }
+
+    private void send(List<TaskRunRequest> orders) {
+        TaskRunRequest first = orders.get(0);
+        if (orders.size() == 1) {
+            send(first, false);
+            return;
+        }
+        List<byte[]> tasks = new ArrayList<>(orders.size());
+        for (TaskRunRequest order : orders) {
+            tasks.add(Objects.requireNonNull(Objects.requireNonNull(order.task().batchableEntry()).task));
+        }
+        send(new QueuedAttempt(orders, first.task().newBatchAttempt(queueFor(first), tasks)));
+    }
+
+    private void send(QueuedAttempt attempt) {
+        attempt.begin();
+        if (attempt.orders.stream().noneMatch(order -> order.task().isDone())) {
+            attempt.sent.send(attempt);
+        } else if (attempt.end()) { // cancelled while it had no attempt to withdraw
+            resend(attempt.orders);
+        }
+    }
+
+    /** Resubmits tasks that came back without running, unless they have been cancelled meanwhile. May block. */
+    private void resend(List<TaskRunRequest> orders) {
+        List<TaskRunRequest> firstAttempts = new ArrayList<>();
+        for (TaskRunRequest order : orders) {
+            if (order.task().isDone()) {
+                order.task().withdrawn();
+            } else if (order.isFirst()) {
+                firstAttempts.add(order);
+            } else {
+                submit(order);
+            }
+        }
+        batcher.resend(firstAttempts);
+    }
+
+    @Override
+    public void tick() {
+        continued.forEach(this::resendWhenReturned); // in case the connection was lost
+        long now = clock.getAsLong();
+        if (now - checkedAtMillis >= CHECK_MILLIS && !avoiding.isEmpty()) {
+            checkedAtMillis = now;
+            threads.execute(() -> avoiding.forEach(attempt -> reconsider(attempt, now)));
+        }
+    }
+
+    private void reconsider(QueuedAttempt attempt, long now) {
+        if (now - attempt.sinceMillis >= MAX_AVOIDING_MILLIS || !hasOtherWorker(attempt.first)) {
+            attempt.sent
+                    .recall()
+                    .thenAcceptAsync(
+                            isRecalled -> {
+                                if (isRecalled && attempt.end()) {
+                                    send(attempt.first, false);
+                                }
+                            },
+                            threads);
+        }
+    }
+
+    /** A running task stays unfinished until its result arrives, or until its worker dies and it can be taken back. */
+    @Override
+    public void withdraw(DispatchedTask task, boolean stops) {
+        if (stops) {
+            toStop.add(task); // before the lookup, because a task has no attempt while its batch is being split
+        }
+        QueuedAttempt attempt = attempts.get(task.number());
+        if (attempt == null) {
+            return;
+        }
+        attempt.sent.recall().thenAccept(isRecalled -> {
+            if (recalled(attempt, isRecalled)) {
+                return;
+            }
+            resendWhenReturned(attempt);
+            if (stops && !attempt.isBatch()) {
+                attempt.sent.stop();
+            }
+        });
+    }
+
+    private void resendWhenReturned(QueuedAttempt attempt) {
+        attempt.sent.recallWhenReturned().thenAccept(isReturned -> recalled(attempt, isReturned));
+    }
+
+    private boolean recalled(QueuedAttempt attempt, boolean isGone) {
+        if (isGone && attempt.end()) {
+            if (attempt.orders.stream().allMatch(order -> order.task().isDone())) {
+                resend(attempt.orders); // sends nothing, so it does not block
+            } else {
+                threads.execute(() -> resend(attempt.orders));
+            }
+        }
+        return isGone;
+    }
+
+    @Override
+    public Set<Integer> withdrawUnstarted() {
+        List<TaskRunRequest> unstarted = batcher.drain();
+        unstarted.addAll(recall(attempts.values().stream()
+                .distinct()
+                .filter(attempt -> attempt.first.isFirst() && !continued.contains(attempt))));
+        return unstarted.stream().map(TaskRunRequest::number).collect(Collectors.toSet());
+    }
+
+    /** Takes back those attempts that no worker has leased, and returns their tasks in order. Blocks. */
+    private static List<TaskRunRequest> recall(Stream<QueuedAttempt> wanted) {
+        Map<QueuedAttempt, CompletableFuture<Boolean>> recalls = new LinkedHashMap<>();
+        wanted.sorted(Comparator.comparingInt(attempt -> attempt.first.number()))
+                .forEach(attempt -> recalls.put(attempt, attempt.sent.recall()));
+        List<TaskRunRequest> orders = new ArrayList<>();
+        recalls.forEach((attempt, isRecalled) -> {
+            if (isRecalled.join() && attempt.end()) {
+                orders.addAll(attempt.orders);
+            }
+        });
+        return orders;
+    }
+
+    @Override
+    public Runnable onResult(TaskResultEntry result) {
+        QueuedAttempt attempt = result.number == null ? null : attempts.get(result.number);
+        if (attempt == null
+                || !Objects.equals(attempt.entry.number, result.number)
+                || !Objects.equals(attempt.entry.attempt, result.attempt)
+                || !attempt.end()) {
+            return () -> context.discard(result);
+        }
+        long now = System.nanoTime();
+        if (attempt.isBatch()) {
+            BatchResult parts = BatchResult.of(result, attempt.orders.size());
+            return parts == null ? () -> sendEachAlone(attempt, result) : onBatchResult(attempt, result, parts, now);
+        }
+        Long nanos = result.ranNanos;
+        record(nanos == null ? 0 : 1, nanos == null ? 0 : nanos, nanos == null);
+        attempt.first.task().onArrival(result);
+        return () -> read(attempt.first, result, context.isTrusted(result), now);
+    }
+
+    /** Answers an empty or malformed result. A worker can delay or fail a single task only in ways that are counted. */
+    private void sendEachAlone(QueuedAttempt batch, TaskResultEntry unusable) {
+        context.discard(unusable);
+        batch.orders.forEach(order -> send(order, false));
+    }
+
+    private Runnable onBatchResult(QueuedAttempt batch, TaskResultEntry whole, BatchResult parts, long now) {
+        List<TaskResultEntry> results = parts.results();
+        for (int i = 0; i < results.size(); i++) {
+            batch.orders.get(i).task().onArrival(results.get(i));
+        }
+        record(results.size(), whole.ranNanos == null ? 0 : whole.ranNanos, parts.isSplit());
+        return () -> {
+            List<TaskRunRequest> rest = batch.orders.subList(results.size(), batch.orders.size());
+            if (parts.isSplit()) {
+                continueAlone(batch, rest.get(0));
+                int alone = Math.min(rest.size(), 1 + ALONE_AFTER_SPLIT);
+                rest.subList(1, alone).forEach(order -> send(order, false));
+                resend(rest.subList(alone, rest.size()));
+            } else {
+                resend(rest);
+            }
+            boolean isTrusted = context.isTrusted(whole);
+            for (int i = 0; i < results.size(); i++) {
+                read(batch.orders.get(i), results.get(i), isTrusted, now);
+            }
+        };
+    }
+
+    /**
+     * Gives the running task of a split batch an entry of its own. The worker's take is already waiting for it, so the
+     * master's take gets the entry only if that worker is gone.
+     */
+    private void continueAlone(QueuedAttempt batch, TaskRunRequest order) {
+        QueuedTaskEntry entry = order.task().newAttempt(TaskBatch.continuationQueue(batch.entry), "");
+        var attempt = new QueuedAttempt(List.of(order), entry);
+        continued.add(attempt);
+        attempt.begin();
+        attempt.sent.send(attempt);
+        resendWhenReturned(attempt);
+        if (toStop.contains(order.task())) {
+            attempt.sent.stop();
+        }
+    }
+
+    /** Adapts the size of batches, and divides the queued batches that have proved far too large. */
+    private void record(int tasks, long nanos, boolean isCutShort) {
+        int before = batcher.limit();
+        batcher.record(tasks, nanos, isCutShort);
+        if (batcher.limit() < before && !batches.isEmpty() && !isDividing.getAndSet(true)) {
+            threads.execute(() -> {
+                List<TaskRunRequest> orders = recall(oversized());
+                isDividing.set(false);
+                resend(orders);
+            });
+        }
+    }
+
+    private Stream<QueuedAttempt> oversized() {
+        int most = OVERSIZE_FACTOR * batcher.limit();
+        return batches.stream().filter(batch -> batch.orders.size() > most);
+    }
+
+    private void read(TaskRunRequest order, TaskResultEntry result, boolean isTrusted, long arrivedNanos) {
+        order.task().read(result, isTrusted, arrivedNanos).thenAccept(vote -> onVote(order, vote));
+    }
+
+    private void onVote(TaskRunRequest order, ResultVote vote) {
+        if (vote.failure() != null && !vote.isCancellation()) {
+            String worker = CandidateWorker.shortName(String.valueOf(vote.result().worker));
+            order.task().addHistory("failed on worker " + worker + ": " + vote.describeFailure());
+        }
+        listener.onOutcome(order, List.of(vote));
+    }
+}

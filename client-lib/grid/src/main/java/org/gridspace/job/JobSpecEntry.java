@@ -1,0 +1,100 @@
+package org.gridspace.job;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.gridspace.annotation.Internal;
+import org.gridspace.vocabulary.ChunkHash;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entry of a running job, with everything that workers need to know before they lease one of its tasks. Every
+ * worker may read it, so it contains nothing that gives access to the job's data. In a template, null fields match any
+ * value.
+ */
+@Internal
+public final class JobSpecEntry extends JobEntry {
+    private static final long serialVersionUID = 1L;
+
+    /** The display name of the job's owner; see {@link Owner#name}. */
+    public @Nullable String user;
+
+    /** The {@linkplain JobKey#id ID of the job's key}, or null if the master has no secret to derive a key from. */
+    public @Nullable String keyId;
+
+    /** In a secured grid, the master's signature of {@link #statement}. */
+    public byte @Nullable [] attestation;
+
+    /** The other owners whose workers the job trusts, separated by commas. */
+    public @Nullable String trustedOwners;
+
+    /** True if only trusted workers may run the job's tasks; otherwise null. */
+    public @Nullable Boolean trustedWorkersOnly;
+
+    /** The priority of the job; see {@link Scheduling#priority}. */
+    public @Nullable Integer priority;
+
+    /**
+     * The required labels, separated by commas. This field and all following fields are null unless the master assigns
+     * tasks to the workers that make {@linkplain WorkerOfferEntry offers}.
+     */
+    public @Nullable String labels;
+
+    /** The required heap size; see {@link JobNeeds#memoryBytes}. */
+    public @Nullable Long memoryBytes;
+
+    /** The number of slots per task; see {@link JobNeeds#slots}. */
+    public @Nullable Integer slots;
+
+    /** The number of owners that must agree; see {@link JobNeeds#quorum}. */
+    public @Nullable Integer quorum;
+
+    /** The code hash of the job's first task, from which a worker can tell whether it has the code. */
+    public @Nullable String code;
+
+    /** The {@linkplain #fingerprint fingerprints} of the job's inputs, separated by commas. */
+    public @Nullable String inputs;
+
+    /** Creates a template that matches every job. */
+    public JobSpecEntry() {}
+
+    /**
+     * Returns a text by which a worker recognizes an input that it has. The input's own hash would allow anyone to
+     * download the input.
+     */
+    public static String fingerprint(String rootHash) {
+        return ChunkHash.of(rootHash.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** Returns the text that the master signs. */
+    public String statement() {
+        return "job " + job + " " + owner + " " + keyId + " " + sandbox;
+    }
+
+    /** Sets the job's requirements, and thereby requests offers from workers. */
+    public void requestOffers(JobNeeds needs) {
+        labels = String.join(",", needs.labels());
+        memoryBytes = needs.memoryBytes();
+        slots = needs.slots();
+        quorum = needs.quorum();
+    }
+
+    /** Returns the job's requirements; empty if the job does not request offers or the fields are invalid. */
+    public Optional<JobNeeds> needs() {
+        if (labels == null || memoryBytes == null || slots == null || quorum == null) {
+            return Optional.empty();
+        }
+        try {
+            Set<String> names = labels.isEmpty() ? Set.of() : Set.of(labels.split(","));
+            return Optional.of(new JobNeeds(names, memoryBytes, slots, quorum));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether {@link #trustedOwners} contains the given name. */
+    public boolean trusts(String ownerName) {
+        return trustedOwners != null && List.of(trustedOwners.split(",")).contains(ownerName);
+    }
+}

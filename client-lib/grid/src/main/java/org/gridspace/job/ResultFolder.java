@@ -1,0 +1,117 @@
+package org.gridspace.job;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import org.gridspace.annotation.Internal;
+import org.gridspace.disk.ExclusiveFileLock;
+import org.gridspace.disk.Os;
+import org.gridspace.disk.PrivateFiles;
+import org.gridspace.disk.UserFolder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directory through which trusted workers pass large results to a job's master that runs as the same user on the
+ * same machine. The results need no hash, because only that user can access the directory, and the entries that name
+ * them are authenticated.
+ *
+ * <p>The master creates the directory under a name that is derived from the job's key. A worker uses the directory only
+ * if it exists, so master and worker need no other coordination. The master locks a file beside the directory, which
+ * lets a later job recognize and delete the directory of a master that was killed. Thread-safe.
+ */
+@Internal
+public final class ResultFolder {
+    private static final System.Logger LOG = System.getLogger(ResultFolder.class.getName());
+    private static final String PROPERTY = "gridspace.local-results";
+    private static final String LOCK_SUFFIX = ".lock";
+
+    private final @Nullable JobKey key;
+    private @Nullable Claim claim; // guarded by this, as is the next field
+    private boolean isClosed;
+
+    private record Claim(Path folder, ExclusiveFileLock lock) {}
+
+    /** @param key the job's key, or null if all results must go through the space */
+    public ResultFolder(@Nullable JobKey key) {
+        this.key = key;
+    }
+
+    static Path root() {
+        return UserFolder.gridspaceDirectory().resolve("results");
+    }
+
+    /** Creates the directory. If that is impossible or switched off, the job's results go through the space. */
+    public synchronized void open() {
+        if (key == null || isClosed || claim != null) {
+            return;
+        }
+        try {
+            if (!"false".equals(System.getProperty(PROPERTY))
+                    && !PrivateFiles.isSharedByAnotherUser(UserFolder.gridspaceDirectory())) {
+                create(root(), key.resultFolder());
+            }
+        } catch (IOException | DirectoryIteratorException | SecurityException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot prepare a directory for results; they go through the space", e);
+        }
+    }
+
+    private void create(Path root, String name) throws IOException {
+        Files.createDirectories(root, Os.mode(root, "rwx------"));
+        deleteAbandoned(root);
+        Path folder = root.resolve(name);
+        ExclusiveFileLock lock = ExclusiveFileLock.tryAcquire(lockOf(folder)).orElse(null);
+        if (lock != null) {
+            claim = new Claim(folder, lock);
+            Files.createDirectory(folder, Os.mode(folder, "rwx------"));
+        }
+    }
+
+    private static Path lockOf(Path folder) {
+        return folder.resolveSibling(folder.getFileName() + LOCK_SUFFIX);
+    }
+
+    private static void deleteAbandoned(Path root) throws IOException {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root)) {
+            for (Path entry : entries) {
+                try {
+                    if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                            && !ExclusiveFileLock.isLocked(lockOf(entry))) {
+                        deleteWithContent(entry);
+                        Files.deleteIfExists(lockOf(entry));
+                    }
+                } catch (IOException | DirectoryIteratorException e) { // another master may be deleting it too
+                    LOG.log(System.Logger.Level.DEBUG, "Cannot delete the results of an earlier job", e);
+                }
+            }
+        }
+    }
+
+    private static void deleteWithContent(Path folder) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+            for (Path file : files) {
+                Files.deleteIfExists(file);
+            }
+        }
+        Files.deleteIfExists(folder);
+    }
+
+    /** Deletes the directory with all results that have not been read. */
+    public synchronized void close() {
+        Claim held = claim;
+        isClosed = true;
+        claim = null;
+        if (held == null) {
+            return;
+        }
+        try {
+            held.lock().close();
+            Files.deleteIfExists(lockOf(held.folder()));
+            deleteWithContent(held.folder());
+        } catch (IOException | DirectoryIteratorException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot delete the directory for results; the next job deletes it", e);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package org.gridspace.job;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.gridspace.annotation.Internal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The format of a batch: tasks with consecutive numbers that share one {@link QueuedTaskEntry}, one lease and one
+ * {@link TaskResultEntry}. The serialized tasks, and likewise their values, are encoded as a list of byte arrays. Each
+ * array is stored as the length of the prefix that it shares with the previous array, followed by the length and the
+ * bytes of the remainder. The settings and class descriptions that the tasks have in common are therefore sent once.
+ * Stateless.
+ */
+@Internal
+public final class TaskBatch {
+    /** The maximum number of tasks in a batch. */
+    public static final int MAX_TASKS = 512;
+
+    /** The maximum size of a serialized task or value in a batch, in bytes. */
+    public static final int MAX_ITEM_BYTES = 16 << 10;
+
+    /** The total size of the tasks or values from which on a batch takes no more of them, in bytes. */
+    public static final int FULL_BYTES = 512 << 10;
+
+    /** The kind of a result that holds the values of a batch's first tasks. The other tasks have not started. */
+    public static final String ENDED = "batch";
+
+    /**
+     * Like {@link #ENDED}, but the task after the last value has started. Its worker waits to lease it separately from
+     * the {@link #continuationQueue}.
+     */
+    public static final String SPLIT = "split";
+
+    private static final int HEADER_BYTES = 2 * Character.BYTES;
+
+    private TaskBatch() {}
+
+    /** Returns the queue in which a worker waits for the running task of a batch that it has split. */
+    public static String continuationQueue(QueuedTaskEntry batch) {
+        return "split " + batch.attempt;
+    }
+
+    /** Encodes arrays of at most {@link #MAX_ITEM_BYTES} bytes each. */
+    public static byte[] encode(List<byte[]> items) {
+        int[] shared = new int[items.size()];
+        int length = 0;
+        byte[] previous = {};
+        for (int i = 0; i < shared.length; i++) {
+            byte[] item = items.get(i);
+            int mismatch = Arrays.mismatch(previous, item);
+            shared[i] = mismatch < 0 ? item.length : mismatch;
+            length += HEADER_BYTES + item.length - shared[i];
+            previous = item;
+        }
+        ByteBuffer out = ByteBuffer.allocate(length);
+        for (int i = 0; i < shared.length; i++) {
+            byte[] item = items.get(i);
+            int rest = item.length - shared[i];
+            out.putChar((char) shared[i]).putChar((char) rest).put(item, shared[i], rest);
+        }
+        return out.array();
+    }
+
+    /** Decodes untrusted bytes. Returns empty if they are malformed, too large, or hold more than {@code most} arrays. */
+    public static Optional<List<byte[]>> decode(byte @Nullable [] encoded, int most) {
+        if (encoded == null) {
+            return Optional.empty();
+        }
+        ByteBuffer in = ByteBuffer.wrap(encoded);
+        List<byte[]> items = new ArrayList<>();
+        byte[] previous = {};
+        int total = 0;
+        while (in.hasRemaining()) {
+            if (items.size() >= Math.min(most, MAX_TASKS) || total >= FULL_BYTES || in.remaining() < HEADER_BYTES) {
+                return Optional.empty();
+            }
+            int shared = in.getChar();
+            int rest = in.getChar();
+            if (shared > previous.length || rest > in.remaining() || shared + rest > MAX_ITEM_BYTES) {
+                return Optional.empty();
+            }
+            previous = Arrays.copyOf(previous, shared + rest);
+            in.get(previous, shared, rest);
+            items.add(previous);
+            total += previous.length;
+        }
+        return Optional.of(items);
+    }
+}

@@ -1,0 +1,31 @@
+package org.gridspace.job;
+
+import org.gridspace.annotation.Internal;
+
+/**
+ * Defines the names of task queues, for the field {@link QueuedTaskEntry#queue}. A secured space lets a worker lease a
+ * task only with a template that names the task's queue, so a queue with a secret name admits only the workers that
+ * know the name. There are two kinds of such queues: {@link JobKey#trustedQueue} and {@link WorkerOfferEntry#queue}.
+ */
+@Internal
+public final class TaskQueues {
+    /** The queue from which any worker may pull tasks. */
+    public static final String OPEN = "open";
+
+    /** The queue for the subtasks of assigned tasks, which the workers that have made an offer to the job serve. */
+    public static final String OFFERED = "offered";
+
+    /**
+     * The queue for the subtasks of jobs whose master is of the previous release. Only the workers that have the rights
+     * to run such a job serve it.
+     */
+    public static final String LEGACY = "legacy";
+
+    /** The worker registration attribute that workers of the previous release lack, because they know no queues. */
+    public static final String ATTRIBUTE = "task-protocol";
+
+    /** The value of {@link #ATTRIBUTE}. */
+    public static final String VERSION = "2";
+
+    private TaskQueues() {}
+}

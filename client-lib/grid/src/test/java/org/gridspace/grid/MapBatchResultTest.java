@@ -1,0 +1,71 @@
+package org.gridspace.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.gridspace.grid.MapBatchResult.Part;
+import org.gridspace.task.GridFunction;
+import org.gridspace.travel.batch.MapBatch;
+import org.junit.jupiter.api.Test;
+
+class MapBatchResultTest {
+    private final ElementSlice slice = Objects.requireNonNull(
+            new MapInputSource(LongStream.range(0, 5).boxed().spliterator(), element -> 8).next(5, 100, false));
+
+    private MapBatchResult run(GridFunction<Long, ?> function, int options, long limitNanos) throws Exception {
+        Object result = new MapBatch(function, null, slice.values(), options, limitNanos).call();
+        return Objects.requireNonNull(MapBatchResult.parse(result, slice, false));
+    }
+
+    @Test
+    void parse_batchWithAFailure_hasAPartForEachRunOfElements() throws Exception {
+        var failure = new IOException();
+
+        MapBatchResult reply = run(
+                n -> {
+                    if (n == 2) {
+                        throw failure;
+                    }
+                    return n;
+                },
+                MapBatch.CATCHES | MapBatch.CONTINUES,
+                0);
+
+        assertThat(reply.parts())
+                .extracting(Part::index, Part::count, Part::failure)
+                .containsExactly(tuple(0L, 2, null), tuple(2L, 1, failure), tuple(3L, 2, null));
+    }
+
+    @Test
+    void parse_batchWhoseTimeIsUp_hasOnlyTheFirstElement() throws Exception {
+        assertThat(run(n -> n, MapBatch.MAY_STOP_EARLY, 0).count()).isEqualTo(1);
+    }
+
+    @Test
+    void parse_batchWithLargeResults_endsAfterTwoMebibytes() throws Exception {
+        assertThat(run(n -> new byte[800_000], MapBatch.MAY_STOP_EARLY, Long.MAX_VALUE)
+                        .count())
+                .isEqualTo(3);
+    }
+
+    @Test
+    void parse_malformedResult_isRejected() {
+        List<Object> results = List.of(
+                "text",
+                new Object[0],
+                new Object[] {0L},
+                new Object[] {0L, 1},
+                new Object[] {0L, 6, new long[6]},
+                new Object[] {0L, 3, new long[3], 3, new long[3]},
+                new Object[] {0L, 2, new long[1]},
+                new Object[] {0L, -1, new long[1]},
+                new Object[] {0L, 1, new byte[1]},
+                new Object[] {0L, 0, "no exception"});
+
+        assertThat(results).allMatch(result -> MapBatchResult.parse(result, slice, false) == null);
+    }
+}

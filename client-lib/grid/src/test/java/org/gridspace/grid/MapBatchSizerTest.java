@@ -1,0 +1,106 @@
+package org.gridspace.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class MapBatchSizerTest {
+    private static final long MICROSECOND = 1_000;
+    private static final long SECOND = 1_000_000_000;
+
+    private MapBatchSizer sizer = new MapBatchSizer(null, 0);
+    private long nowNanos;
+
+    private int size() {
+        return sizer.next(-1, MapWindow.MIN);
+    }
+
+    /** Runs one batch on the fake clock, and returns its size. */
+    private int run(long nanosEach, long bytesEach) {
+        int count = size();
+        long submittedNanos = nowNanos;
+        nowNanos += count * nanosEach;
+        sizer.onFinished(count, count * nanosEach, count * bytesEach, submittedNanos, nowNanos);
+        return count;
+    }
+
+    private void settle(long nanosEach, long bytesEach) {
+        for (int i = 0; i < 30; i++) {
+            run(nanosEach, bytesEach);
+        }
+    }
+
+    @Test
+    void next_atTheStart_doublesFromOne() {
+        assertThat(IntStream.range(0, 5).map(i -> run(MICROSECOND, 0))).containsExactly(1, 2, 4, 8, 16);
+    }
+
+    @Test
+    void next_quickElements_settlesAtHalfASecond() {
+        settle(MICROSECOND, 0);
+
+        assertThat(size()).isEqualTo(500_000);
+    }
+
+    @Test
+    void next_slowElements_staysAtOne() {
+        settle(SECOND, 0);
+
+        assertThat(size()).isEqualTo(1);
+    }
+
+    @Test
+    void next_largeResults_settlesAtOneMebibyte() {
+        settle(MICROSECOND, 1 << 16);
+
+        assertThat(size()).isEqualTo(16);
+    }
+
+    @Test
+    void next_elementsThreeTimesAsSlow_shrinksAtOnce() {
+        settle(10 * MICROSECOND, 0);
+
+        run(30 * MICROSECOND, 0);
+
+        assertThat(size()).isEqualTo(16_666);
+    }
+
+    @Test
+    void next_afterABatchRanOutOfTime_startsOverDespiteOlderBatches() {
+        settle(MICROSECOND, 0);
+        long submittedNanos = nowNanos;
+
+        sizer.onFinished(400_000, sizer.limitNanos(), 0, submittedNanos, nowNanos + 2 * SECOND);
+        sizer.onFinished(500_000, SECOND / 4, 0, submittedNanos, nowNanos + 3 * SECOND);
+
+        assertThat(size()).isEqualTo(1);
+    }
+
+    @Test
+    void next_afterABatchFailed_halves() {
+        settle(MICROSECOND, 0);
+
+        sizer.onFailed(500_000, nowNanos);
+
+        assertThat(size()).isEqualTo(250_000);
+    }
+
+    @Test
+    void next_nearTheEnd_sharesTheRestAmongTheWindow() {
+        settle(MICROSECOND, 0);
+
+        assertThat(sizer.next(800, 8)).isEqualTo(100);
+        assertThat(sizer.next(15, 8)).isEqualTo(1);
+    }
+
+    @Test
+    void next_jobWithADeadline_leavesTimeForQueueing() {
+        sizer = new MapBatchSizer(Duration.ofMillis(1_600), 0);
+
+        settle(MICROSECOND, 0);
+
+        assertThat(size()).isEqualTo(100_000);
+    }
+}

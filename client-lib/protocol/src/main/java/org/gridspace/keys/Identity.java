@@ -1,0 +1,84 @@
+package org.gridspace.keys;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.PublicKey;
+import java.time.Clock;
+import java.util.Objects;
+import org.gridspace.failure.PolicyDenied;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The party that opens or accepts connections: a member of a secured grid, or {@link #ANONYMOUS}. Every client and
+ * service is given its identity, so one process can act as several members. Two identities are equal if they have the
+ * same key in the same directory. Immutable.
+ */
+public final class Identity {
+    /** The identity in a grid without credentials. Its connections are not encrypted. */
+    public static final Identity ANONYMOUS = new Identity(null);
+
+    private final @Nullable MemberCredentials credentials;
+    private final @Nullable Key key;
+    private final int hash;
+
+    private record Key(Path directory, PublicKey memberKey, PublicKey authorityKey) {}
+
+    private Identity(@Nullable MemberCredentials credentials) {
+        this.credentials = credentials;
+        this.key = credentials == null
+                ? null
+                : new Key(
+                        credentials.folder().path().toAbsolutePath().normalize(),
+                        credentials.certificate().getPublicKey(),
+                        credentials.authority().getPublicKey());
+        this.hash = Objects.hashCode(key);
+    }
+
+    /** Returns the identity of the member that has the given credentials. */
+    public static Identity of(MemberCredentials credentials) {
+        return new Identity(Objects.requireNonNull(credentials));
+    }
+
+    /**
+     * Loads a member's credentials from a directory. The result is never {@link #ANONYMOUS}.
+     *
+     * @throws PolicyDenied if the directory has no usable credentials
+     */
+    public static Identity load(Path directory) {
+        var folder = new CredentialsDirectory(directory.toAbsolutePath());
+        if (!folder.hasCredentials()) {
+            throw new PolicyDenied(folder.path() + " contains no credentials; get them with `gridspace join` or"
+                    + " `gridspace keys issue`");
+        }
+        try {
+            return of(MemberCredentials.in(folder, Clock.systemUTC()));
+        } catch (IOException e) {
+            throw new PolicyDenied("cannot use the credentials in " + folder.path() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the member's credentials, or null if this identity is {@link #ANONYMOUS}. */
+    public @Nullable MemberCredentials credentials() {
+        return credentials;
+    }
+
+    /** Returns whether this identity has credentials. */
+    public boolean isMember() {
+        return credentials != null;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other || other instanceof Identity that && Objects.equals(key, that.key);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash;
+    }
+
+    @Override
+    public String toString() {
+        return credentials == null ? "anonymous" : credentials.member().toString();
+    }
+}

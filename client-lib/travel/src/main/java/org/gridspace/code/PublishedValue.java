@@ -1,0 +1,61 @@
+package org.gridspace.code;
+
+import java.io.Serializable;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.gridspace.travel.value.ProcessValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@code Supplier} that the program receives for a value that is sent to workers once (a broadcast value) or
+ * created once in each process (a per-process value). It is serialized as a {@link ProcessValue}. A task that captures
+ * the supplier is analyzed as if it had captured the value itself. Thread-safe.
+ *
+ * @param <T> the type of the value
+ */
+final class PublishedValue<T extends @Nullable Object> implements Supplier<T>, Serializable {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Supplier<T> local;
+    private final transient ProcessValue handle;
+    private final transient @Nullable UUID job;
+    private final transient TaskClasses classes;
+    private final transient Set<String> libraryClasses;
+
+    /**
+     * Creates the supplier of a value that has been stored.
+     *
+     * @param local supplies the value in this process
+     * @param written the hooks with which the value was serialized
+     */
+    PublishedValue(Supplier<T> local, ProcessValue handle, @Nullable UUID job, TaskWriteHooks written) {
+        this.local = local;
+        this.handle = handle;
+        this.job = job;
+        this.classes = written.classes();
+        this.libraryClasses = written.libraryClasses();
+    }
+
+    @Override
+    public T get() {
+        return local.get();
+    }
+
+    @Nullable
+    UUID job() {
+        return job;
+    }
+
+    TaskClasses classes() {
+        return classes;
+    }
+
+    Set<String> libraryClasses() {
+        return libraryClasses;
+    }
+
+    private Object writeReplace() {
+        return handle;
+    }
+}

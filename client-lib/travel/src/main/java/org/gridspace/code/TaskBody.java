@@ -1,0 +1,115 @@
+package org.gridspace.code;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Supplier;
+import org.gridspace.graph.CannotTravel;
+import org.gridspace.graph.ObjectGraph;
+import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.batch.MapBatch;
+import org.jspecify.annotations.Nullable;
+
+/** The serialized {@linkplain TaskEnvelope#body body} of one task, without its large values. Confined to one thread. */
+final class TaskBody {
+    private final Object task;
+    private final @Nullable Object[] root;
+    private final BlobStore blobs;
+    private Supplier<TaskWriteHooks> newHooks;
+    private TaskWriteHooks hooks;
+
+    /** Null if the body is too large for an entry. */
+    private byte @Nullable [] bytes;
+
+    /** Collects a body that fits into an entry, and discards a larger one. */
+    private static final class BoundedOutput extends ByteArrayOutputStream {
+        private boolean isExceeded;
+
+        @Override
+        public synchronized void write(byte[] from, int offset, int length) {
+            isExceeded |= count + length >= BlobStore.MIN_BLOB_BYTES;
+            if (!isExceeded) {
+                super.write(from, offset, length);
+            }
+        }
+    }
+
+    /**
+     * Serializes a task, and stores its large values.
+     *
+     * @param root the array that contains the task, after the values of its static fields
+     * @param large null to send all values with the task
+     * @throws IllegalArgumentException if the task cannot be serialized
+     */
+    TaskBody(
+            Object task,
+            @Nullable Object[] root,
+            Supplier<TaskWriteHooks> plainHooks,
+            @Nullable LargeValueSelection large,
+            BlobStore blobs) {
+        this.task = task;
+        this.root = root;
+        this.blobs = blobs;
+        this.newHooks = plainHooks;
+        this.hooks = plainHooks.get();
+        if (large == null) {
+            write();
+            return;
+        }
+        large.beginTrial();
+        hooks.reportTo(large);
+        write();
+        large.endTrial(this::isFrame);
+        if (!large.isEmpty()) {
+            List<LargeValue.StoredForm> forms = large.store(hooks, blobs);
+            newHooks = () -> plainHooks.get().referringTo(forms);
+            hooks = newHooks.get();
+            write();
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isFrame(Object object) {
+        return object == root
+                || object == root[0]
+                || object == task
+                || object == MapBatch.functionOf(task)
+                || hooks.isEnclosing(object.getClass());
+    }
+
+    private void write() {
+        var out = new BoundedOutput();
+        try {
+            ObjectGraph.write(root, out, hooks);
+        } catch (IOException e) {
+            throw unsendable(e);
+        }
+        bytes = out.isExceeded ? null : out.toByteArray();
+    }
+
+    private IllegalArgumentException unsendable(IOException e) {
+        String why = e instanceof CannotTravel ? e.getMessage() : e.toString();
+        return new IllegalArgumentException(TaskDescriber.of(task) + " cannot be sent to a worker: " + why, e);
+    }
+
+    /** Returns the hooks that have observed the task's objects, including those in its large values. */
+    TaskWriteHooks hooks() {
+        return hooks;
+    }
+
+    /** Returns the whole task. A body that is too large for an entry is stored as a blob, if the space allows it. */
+    TaskEnvelope toEnvelope(byte[] environment, byte[] constant) {
+        if (bytes != null) {
+            return new TaskEnvelope(environment, constant, bytes, false);
+        }
+        String name = blobs.store(out -> ObjectGraph.write(root, out, newHooks.get()));
+        try {
+            byte[] body =
+                    name == null ? ObjectGraph.write(root, newHooks.get()) : name.getBytes(StandardCharsets.UTF_8);
+            return new TaskEnvelope(environment, constant, body, name != null);
+        } catch (IOException e) {
+            throw unsendable(e);
+        }
+    }
+}

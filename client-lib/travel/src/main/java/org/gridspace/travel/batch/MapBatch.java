@@ -1,0 +1,113 @@
+package org.gridspace.travel.batch;
+
+import java.util.concurrent.Callable;
+import java.util.function.BinaryOperator;
+import org.gridspace.task.GridFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The task that applies a function to consecutive elements of a {@code map} call. The task may stop early, but always
+ * finishes at least one element. {@link BatchOutput} describes its result. Immutable.
+ */
+public final class MapBatch implements Callable<@Nullable Object> {
+    /** An option: the batch stops when its time is up or its results have become large. */
+    public static final int MAY_STOP_EARLY = 1;
+
+    /** An option: an element's exception becomes part of the result. Otherwise it fails the task. */
+    public static final int CATCHES = 2;
+
+    /** An option: the batch continues with the next element after it has caught an exception. */
+    public static final int CONTINUES = 4;
+
+    /** An option: the result contains the running time, and so differs from run to run. */
+    public static final int TIMED = 8;
+
+    /** An option: the batch has one element, and returns the function's result as it is. */
+    public static final int BARE = 16;
+
+    private static final long MAX_OUTPUT_BYTES = 2 << 20;
+
+    // Declared as Object, because the declared types of a task's fields widen the allow-list for its results.
+    private final Object function;
+    private final @Nullable Object reducer;
+
+    private final PackedValues elements;
+    private final int options;
+    private final long limitNanos;
+
+    /**
+     * Creates a batch.
+     *
+     * @param reducer combines the results of neighboring elements; null to return all results
+     * @param options a combination of the constants of this class
+     * @param limitNanos the time after which a batch with {@link #MAY_STOP_EARLY} starts no further element
+     */
+    public MapBatch(
+            GridFunction<?, ?> function,
+            @Nullable BinaryOperator<?> reducer,
+            PackedValues elements,
+            int options,
+            long limitNanos) {
+        this.function = function;
+        this.reducer = reducer;
+        this.elements = elements;
+        this.options = options;
+        this.limitNanos = limitNanos;
+    }
+
+    /** Returns the object that the program wrote: the function if the task is a batch, or else the task itself. */
+    public static Object functionOf(Object task) {
+        return task instanceof MapBatch batch ? batch.function : task;
+    }
+
+    /** Returns a value that the program's own code returned in a task: for a batch, that of its first element. */
+    public static @Nullable Object sampleOf(@Nullable Object task, @Nullable Object result) {
+        return task instanceof MapBatch batch && !batch.has(BARE) && result instanceof Object[] output
+                ? BatchOutput.firstValue(output, batch.reducer != null)
+                : result;
+    }
+
+    /** Returns the function that combines results, or null if there is none. */
+    public @Nullable Object reducer() {
+        return reducer;
+    }
+
+    public PackedValues elements() {
+        return elements;
+    }
+
+    private boolean has(int option) {
+        return (options & option) != 0;
+    }
+
+    @Override
+    @SuppressWarnings({"unchecked", "NullAway", "checkstyle:IllegalCatch"}) // the function may take null and throw
+    public @Nullable Object call() throws Exception {
+        var mapper = (GridFunction<@Nullable Object, @Nullable Object>) function;
+        if (has(BARE)) {
+            return mapper.apply(elements.get(0));
+        }
+        var output = new BatchOutput((BinaryOperator<@Nullable Object>) reducer);
+        long startNanos = System.nanoTime();
+        for (int i = 0; i < elements.size() && (i == 0 || !mustStop(output, startNanos)); i++) {
+            try {
+                output.add(mapper.apply(elements.get(i)));
+            } catch (Exception | AssertionError | StackOverflowError e) {
+                if (!has(CATCHES)) {
+                    throw e;
+                }
+                output.addFailure(e);
+                if (!has(CONTINUES) || e instanceof InterruptedException) {
+                    break;
+                }
+            }
+        }
+        return output.finish(has(TIMED) ? System.nanoTime() - startNanos : 0);
+    }
+
+    private boolean mustStop(BatchOutput output, long startNanos) {
+        return Thread.currentThread().isInterrupted()
+                || has(MAY_STOP_EARLY)
+                        && (System.nanoTime() - startNanos >= limitNanos || output.bytes() > MAX_OUTPUT_BYTES);
+    }
+}

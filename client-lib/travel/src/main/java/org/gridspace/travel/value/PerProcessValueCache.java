@@ -1,0 +1,103 @@
+package org.gridspace.travel.value;
+
+import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.gridspace.graph.ReadHooks;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the broadcast and per-process values that the tasks of one process have asked for. A broadcast value is held by
+ * a soft reference, because it can be read again; the handles that have returned it keep it alive while a task uses it.
+ * Thread-safe.
+ */
+public final class PerProcessValueCache implements ReadHooks {
+    /** Stands for a broadcast value that is null. */
+    private static final Object NULL = new Object();
+
+    private final Reader reader;
+    private final Map<UUID, Entry> entries = new ConcurrentHashMap<>();
+
+    /** Implemented by the {@code JobSpace} of a running task. */
+    public interface Owner {
+        /** Returns the values of the process that runs the task. */
+        PerProcessValueCache processValues();
+    }
+
+    /** Deserializes the inputs of the running task's job. */
+    public interface Reader {
+        /** Returns the object graph in the named input. */
+        @Nullable
+        Object read(String input) throws IOException, ClassNotFoundException;
+    }
+
+    /** One value of the process. It stays the same object for as long as anything refers to it. */
+    private final class Entry implements Callable<@Nullable Object> {
+        private final String input;
+        private final boolean isFactory;
+        private @Nullable SoftReference<Object> broadcast; // guarded by this
+        private final Supplier<@Nullable Object> created = new LazyValue<@Nullable Object>(this);
+
+        Entry(ProcessValue handle) {
+            this.input = handle.input();
+            this.isFactory = handle.isFactory();
+        }
+
+        @Override
+        public @Nullable Object call() throws Exception {
+            return isFactory ? ((Callable<?>) Objects.requireNonNull(read())).call() : broadcastValue();
+        }
+
+        @SuppressWarnings("ReferenceEquality")
+        private synchronized @Nullable Object broadcastValue() {
+            Object value = broadcast == null ? null : broadcast.get();
+            if (value == null) {
+                Object read = read();
+                value = read == null ? NULL : read;
+                broadcast = new SoftReference<>(value);
+            }
+            return value == NULL ? null : value;
+        }
+
+        private @Nullable Object read() {
+            try {
+                return reader.read(input);
+            } catch (IOException | ClassNotFoundException e) {
+                throw new IllegalStateException(
+                        "cannot deserialize a broadcast or per-process value: ".concat(e.toString()), e);
+            }
+        }
+    }
+
+    /** Creates an empty set of values. */
+    public PerProcessValueCache(Reader reader) {
+        this.reader = reader;
+    }
+
+    /** Returns a supplier that refers to the value strongly from its first use on. */
+    Supplier<@Nullable Object> find(ProcessValue handle) {
+        Entry fresh = new Entry(handle);
+        Entry entry = Objects.requireNonNullElse(entries.putIfAbsent(handle.id(), fresh), fresh);
+        return entry.isFactory ? entry.created : new LazyValue<@Nullable Object>(entry);
+    }
+
+    /** Binds a deserialized handle to these values, so that it also works on threads that belong to no task. */
+    @Override
+    public Object resolve(Object read) {
+        if (read instanceof ProcessValue handle) {
+            handle.bind(find(handle));
+        }
+        return read;
+    }
+
+    /** Forgets the values whose input has a name that matches. */
+    public void removeIf(Predicate<String> input) {
+        entries.values().removeIf(entry -> input.test(entry.input));
+    }
+}

@@ -1,0 +1,71 @@
+package org.gridspace.server.access;
+
+import java.util.List;
+import org.gridspace.job.AnnouncementEntry;
+import org.gridspace.job.AttestedResultEntry;
+import org.gridspace.job.CodeEntry;
+import org.gridspace.job.ControlEntry;
+import org.gridspace.job.GrantedTaskEntry;
+import org.gridspace.job.InputEntry;
+import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobKeyEntry;
+import org.gridspace.job.JobKeyRequestEntry;
+import org.gridspace.job.JobSpecEntry;
+import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.LogEntry;
+import org.gridspace.job.OfferEntry;
+import org.gridspace.job.OutputEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.StatusEntry;
+import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.ThanksEntry;
+import org.gridspace.job.WorkerOfferEntry;
+import org.gridspace.task.JobBound;
+import org.gridspace.task.SharedEntry;
+import org.gridspace.task.SubtaskResult;
+import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.task.TaskAttempt;
+import org.gridspace.task.TaskCheckpoint;
+import org.gridspace.task.TaskProgress;
+
+/** The groups of entry types that access control distinguishes, with the job entry classes that belong to each. */
+enum EntryKind {
+    /** A type that is neither a job entry nor a supertype of one. */
+    APPLICATION,
+    /** The null template or {@link JobBound}, which match both application entries and job entries. */
+    SUPERTYPE,
+    /** An unknown subclass of a job entry class, or a class with the name of one but with other fields. */
+    IMITATION,
+    JOB(JobEntry.class, JobSpecEntry.class),
+    TASK(QueuedTaskEntry.class, TaskEntry.class, LaterTaskEntry.class, GrantedTaskEntry.class),
+    RESULT(ResultEntry.class, TaskResultEntry.class, AttestedResultEntry.class),
+    SUBTASK_RESULT(SubtaskResultEntry.class, SubtaskResult.class),
+    OUTPUT(OutputEntry.class),
+    ATTEMPT(TaskAttempt.class),
+    CHECKPOINT(TaskCheckpoint.class),
+    PROGRESS(TaskProgress.class),
+    SHARED_VALUE(SharedEntry.class),
+    /** Entries that a worker reads in order to run a task that it holds. */
+    TASK_INPUT(CodeEntry.class, ControlEntry.class),
+    /** Entries that a worker sends to a job's master before it holds a task. */
+    WORKER_MESSAGE(OfferEntry.class, WorkerOfferEntry.class, JobKeyRequestEntry.class),
+    KEY(JobKeyEntry.class),
+    STATUS(StatusEntry.class),
+    LOG(LogEntry.class),
+    THANKS(ThanksEntry.class),
+    /** The remaining entries of the previous release's masters. */
+    DESCRIPTION(AnnouncementEntry.class, InputEntry.class);
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    private final List<Class<?>> classes;
+
+    EntryKind(Class<?>... classes) {
+        this.classes = List.of(classes);
+    }
+
+    List<Class<?>> classes() {
+        return classes;
+    }
+}

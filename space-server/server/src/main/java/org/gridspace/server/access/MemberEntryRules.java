@@ -1,0 +1,332 @@
+package org.gridspace.server.access;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.job.LogEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.StatusEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.server.engine.SessionView;
+import org.gridspace.server.engine.SessionView.StoredEntry;
+import org.gridspace.server.engine.command.FeatureLevel;
+import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
+
+/**
+ * The entry access rules for a member's ordinary sessions, as opposed to the scoped sessions of tasks. An application's
+ * own entries need only the rights to read, write or take. Changing a job's entries, such as its tasks and results,
+ * also requires control of the job. As an exception, the operations with which a worker leases, runs and finishes a
+ * task need only {@link Right#RUN_JOBS}. Confined to the space's thread.
+ */
+final class MemberEntryRules implements EntryRules {
+    private final Caller caller;
+    private final WorkerMessageLimiter limiter;
+
+    MemberEntryRules(Caller caller, WorkerMessageLimiter limiter) {
+        this.caller = caller;
+        this.limiter = limiter;
+    }
+
+    @Override
+    public void checkWrites(List<NewEntry> entries) throws AccessRefusedException {
+        for (NewEntry entry : entries) {
+            checkWrite(caller.fieldsOf(entry), entry.leaseMillis());
+        }
+    }
+
+    private void checkWrite(EntryFields entry, long leaseMillis) throws AccessRefusedException {
+        EntryKind kind = entry.kind();
+        if (kind == EntryKind.APPLICATION || kind == EntryKind.SUPERTYPE) {
+            caller.require(Right.WRITE);
+        } else if (kind == EntryKind.WORKER_MESSAGE && caller.has(Right.RUN_JOBS)) {
+            if (LegacyJobRules.hasOldClass(entry)) {
+                LegacyJobRules.requireWorkerRights(caller);
+            }
+            limiter.admit(caller, entry, leaseMillis);
+        } else if (!isReportOnHeldTask(entry)) {
+            if (isReport(entry) && caller.has(Right.RUN_JOBS) && !caller.controlsJobOf(entry)) {
+                // Not logged as a denial, because an honest worker's report can arrive just after its lease has ended.
+                throw new AccessRefusedException(
+                        Refusal.DENIED,
+                        caller.member()
+                                + " may not write this entry about a task: a worker can report only on a task that it has leased");
+            }
+            checkMasterWrite(entry);
+        }
+    }
+
+    private static boolean isReport(EntryFields entry) {
+        return entry.kind() == EntryKind.OUTPUT || entry.kind() == EntryKind.ATTEMPT;
+    }
+
+    private boolean isReportOnHeldTask(EntryFields entry) {
+        return isReport(entry)
+                && caller.has(Right.RUN_JOBS)
+                && caller.heldTasksOfSameJob(entry).stream().anyMatch(task -> isReportOn(task, entry))
+                && entry.isDecodable();
+    }
+
+    private static boolean isReportOn(EntryFields task, EntryFields entry) {
+        return entry.kind() == EntryKind.OUTPUT
+                ? entry.has("number", task.rootNumber())
+                : entry.has("task", task.value("number"));
+    }
+
+    private void checkMasterWrite(EntryFields entry) throws AccessRefusedException {
+        EntryKind kind = entry.kind();
+        caller.require(Right.WRITE);
+        if (kind == EntryKind.JOB || kind == EntryKind.TASK || kind == EntryKind.THANKS) {
+            caller.require(Right.SUBMIT_JOBS);
+        }
+        if (isResult(entry)) {
+            if (!LegacyJobRules.isCancellation(caller, entry)) {
+                throw resultWithoutLease();
+            }
+        } else if (kind == EntryKind.IMITATION || kind != EntryKind.THANKS && !caller.controlsJobOf(entry)) {
+            throw caller.notOwner("write", entry);
+        }
+    }
+
+    private static boolean isResult(EntryFields entry) {
+        return entry.kind() == EntryKind.RESULT || entry.kind() == EntryKind.SUBTASK_RESULT;
+    }
+
+    private AccessRefusedException resultWithoutLease() {
+        return caller.denied(
+                "write this result", "a result can be written only once, by committing the lease of its task");
+    }
+
+    @Override
+    public void checkCommit(Request.Commit commit) throws AccessRefusedException {
+        List<EntryFields> unanswered = null;
+        for (NewEntry written : commit.lastWrites()) {
+            EntryFields entry = caller.fieldsOf(written);
+            if (!isResult(entry) && entry.kind() != EntryKind.OUTPUT) {
+                checkWrite(entry, written.leaseMillis());
+                continue;
+            }
+            if (unanswered == null) {
+                unanswered = leasedTasks(commit.transaction());
+            }
+            if (isResult(entry)) {
+                checkResult(entry, unanswered);
+            } else {
+                checkWrite(entry, written.leaseMillis());
+            }
+        }
+    }
+
+    /**
+     * Returns the tasks that a transaction holds. Only the session's own transactions count, because their IDs are
+     * never reused. A lease whose task has expired counts as lost.
+     */
+    private List<EntryFields> leasedTasks(long transaction) throws AccessRefusedException {
+        List<StoredEntry> taken = caller.view().takenUnder(transaction);
+        if (taken.isEmpty()) {
+            throw new AccessRefusedException(SessionView.unknownTransaction(transaction));
+        }
+        return caller.tasksIn(taken);
+    }
+
+    /** Checks a result, and removes its task from {@code unanswered}. */
+    private void checkResult(EntryFields result, List<EntryFields> unanswered) throws AccessRefusedException {
+        if (!caller.has(Right.RUN_JOBS)) {
+            caller.require(caller.controlsJobOf(result) ? Right.WRITE : Right.RUN_JOBS);
+        }
+        if (!result.isDecodable()) {
+            throw caller.denied("write this result", "each field must contain a valid value of its declared type");
+        }
+        for (int i = 0; i < unanswered.size(); i++) {
+            if (isResultOf(unanswered.get(i), result)) {
+                unanswered.remove(i);
+                return;
+            }
+        }
+        throw resultWithoutLease();
+    }
+
+    private static boolean isResultOf(EntryFields task, EntryFields result) {
+        if (!result.shares("job", task)) {
+            return false;
+        } else if (result.kind() == EntryKind.SUBTASK_RESULT) {
+            return result.shares("subtask", task)
+                    && (result.isOf(SubtaskResultEntry.class)
+                            ? result.shares("root", task)
+                            : LegacyJobRules.hasOldClass(task));
+        }
+        return result.shares("number", task)
+                && (LegacyJobRules.hasOldClass(task)
+                        || result.isOf(TaskResultEntry.class)
+                                && Objects.equals(result.value("attempt"), task.value("attempt")));
+    }
+
+    @Override
+    public Template checkTemplate(Template template, Use use) throws AccessRefusedException {
+        if (use == Use.READ && caller.has(Right.READ)) {
+            return template;
+        }
+        EntryFields fields = caller.fieldsOf(template);
+        return switch (use) {
+            case READ -> checkWorkerRead(template, fields);
+            case READ_AND_LOCK -> checkExclusive(template, fields, Right.READ);
+            case TAKE -> checkExclusive(template, fields, Right.TAKE);
+            case HOLD -> checkHold(template, fields);
+        };
+    }
+
+    private Template checkWorkerRead(Template template, EntryFields fields) throws AccessRefusedException {
+        EntryKind kind = fields.kind();
+        boolean isNeeded = kind == EntryKind.JOB
+                || fields.isOf(QueuedTaskEntry.class) && selectsLeasableTasks(fields)
+                || kind == EntryKind.KEY && fields.has("job") && fields.has("workerKey")
+                || kind == EntryKind.TASK_INPUT
+                        && !caller.heldTasksOfSameJob(fields).isEmpty();
+        if (!isNeeded || !caller.has(Right.RUN_JOBS)) {
+            throw caller.lacks(Right.READ);
+        }
+        return template;
+    }
+
+    /** The name of a queue is a capability, so a template must contain it. */
+    private boolean selectsLeasableTasks(EntryFields template) {
+        return template.has("queue") || caller.controlsJobOf(template);
+    }
+
+    private Template checkHold(Template template, EntryFields fields) throws AccessRefusedException {
+        if (fields.kind() != EntryKind.TASK || !caller.has(Right.RUN_JOBS) && caller.controlsJobOf(fields)) {
+            checkExclusive(template, fields, Right.TAKE);
+            caller.require(Right.TRANSACTIONS);
+            return withoutJobEntries(template, fields);
+        }
+        caller.require(Right.RUN_JOBS);
+        if (LegacyJobRules.hasOldClass(fields)) {
+            LegacyJobRules.requireWorkerRights(caller);
+        } else if (!selectsLeasableTasks(fields)) {
+            throw caller.denied("lease tasks with this template", "the field 'queue' must be set");
+        }
+        return template;
+    }
+
+    /** Checks an operation that removes the matching entries or keeps others from taking them. */
+    private Template checkExclusive(Template template, EntryFields fields, Right right) throws AccessRefusedException {
+        caller.require(right);
+        EntryKind kind = fields.kind();
+        boolean isAllowed = kind == EntryKind.APPLICATION
+                || kind == EntryKind.SUPERTYPE
+                || kind == EntryKind.THANKS && caller.has(Right.RUN_JOBS) && fields.has("owner")
+                || caller.controlsJobOf(fields);
+        if (!isAllowed) {
+            throw caller.notOwner(right == Right.TAKE ? "take" : "read and lock", fields);
+        }
+        return withoutJobEntries(template, fields);
+    }
+
+    /** Below the required feature level, a host of the previous release may lead the space and allow the same take. */
+    private Template withoutJobEntries(Template template, EntryFields fields) {
+        return fields.kind() == EntryKind.SUPERTYPE && caller.view().level() >= FeatureLevel.JOB_PROTECTION
+                ? new Template(template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions())
+                : template;
+    }
+
+    @Override
+    public Request.TakeBatch checkBatch(Request.TakeBatch batch) throws AccessRefusedException {
+        long maxEntries = batch.maxEntries();
+        List<Template> templates = new ArrayList<>();
+        for (Template template : batch.templates()) {
+            EntryFields fields = caller.fieldsOf(template);
+            List<Template> subtasks = ownSubtasks(template, fields);
+            long excess = batch.timeoutMillis() == 0 ? excessHistory(template, fields) : 0;
+            if (!subtasks.isEmpty()) {
+                templates.addAll(subtasks);
+            } else if (excess > 0) {
+                templates.add(template);
+                maxEntries = Math.min(maxEntries, excess);
+            } else {
+                templates.add(checkExclusive(template, fields, Right.TAKE));
+            }
+            if (templates.size() > RequestLimits.TEMPLATES) {
+                throw caller.denied("take subtasks with this many templates", "send several requests");
+            }
+        }
+        return new Request.TakeBatch(
+                batch.sequence(), batch.transaction(), templates, batch.timeoutMillis(), maxEntries);
+    }
+
+    /** Restricts a worker's template for the subtasks of a parent to the descendants of the tasks that it holds. */
+    private List<Template> ownSubtasks(Template template, EntryFields fields) {
+        if (fields.kind() != EntryKind.TASK
+                || !fields.has("parent")
+                || !fields.isSmall()
+                || !caller.has(Right.RUN_JOBS)
+                || caller.has(Right.TAKE) && caller.controlsJobOf(fields)) {
+            return List.of();
+        }
+        return caller.heldTasksOfSameJob(fields).stream()
+                .map(EntryFields::rootNumber)
+                .filter(Objects::nonNull)
+                .filter(root -> !fields.has("root") || fields.has("root", root))
+                .distinct()
+                .map(root -> new Template(template.typeId(), fields.packedWith("root", root), template.conditions()))
+                .toList();
+    }
+
+    /**
+     * Returns how many of the oldest status or log entries any master may remove, or 0 if the template selects
+     * anything else.
+     */
+    private long excessHistory(Template template, EntryFields fields) throws AccessRefusedException {
+        boolean isStatus = fields.kind() == EntryKind.STATUS;
+        if (!isStatus && fields.kind() != EntryKind.LOG
+                || !caller.has(Right.TAKE)
+                || !caller.has(Right.SUBMIT_JOBS)
+                || !template.conditions().isEmpty()) {
+            return 0;
+        }
+        PackedEntry oldest = EntryClassifier.pack(isStatus ? StatusEntry.ended() : new LogEntry());
+        int count = caller.view().count(caller.type(template.typeIdWithoutFlags()));
+        return Arrays.equals(oldest.fields(), template.fields())
+                ? count - (isStatus ? StatusEntry.MAX_PER_SPACE : LogEntry.MAX_PER_SPACE)
+                : 0;
+    }
+
+    @Override
+    public void checkLeaseChange(long entryId, boolean cancels) throws AccessRefusedException {
+        if (!cancels && caller.has(Right.RUN_JOBS) && isHeldSubtask(entryId)) {
+            return;
+        }
+        Right ordinary = cancels && caller.has(Right.TAKE) ? Right.TAKE : Right.WRITE;
+        if (!cancels || !caller.has(Right.RUN_JOBS)) {
+            caller.require(ordinary);
+        }
+        StoredEntry stored = caller.entry(entryId);
+        EntryFields entry = caller.fieldsOf(stored);
+        EntryKind kind = entry.kind();
+        boolean isWorkerReport =
+                kind == EntryKind.OUTPUT || kind == EntryKind.ATTEMPT || kind == EntryKind.WORKER_MESSAGE;
+        boolean isWriter = stored.writer() == caller.view().party();
+        if (cancels && isWriter && (isWorkerReport || kind == EntryKind.THANKS)) {
+            return;
+        }
+        caller.require(ordinary);
+        if (stored.type().isJobEntry() && !caller.controlsJobOf(entry)) {
+            throw caller.notOwner(cancels ? "remove" : "renew", entry);
+        }
+    }
+
+    /** A worker keeps the entry of a subtask from expiring while it runs, as a master does for a top-level task. */
+    private boolean isHeldSubtask(long entryId) throws AccessRefusedException {
+        if (!caller.view().hasTaken(entryId) || caller.view().entry(entryId) == null) {
+            return false;
+        }
+        EntryFields entry = caller.fieldsOf(caller.entry(entryId));
+        return entry.kind() == EntryKind.TASK && entry.has("subtask");
+    }
+}

@@ -1,0 +1,259 @@
+package org.gridspace.server.access;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.gridspace.keys.Member;
+import org.gridspace.server.access.EntryRules.Use;
+import org.gridspace.server.engine.SessionView;
+import org.gridspace.server.engine.SessionView.StoredEntry;
+import org.gridspace.server.engine.command.Completions;
+import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
+
+/**
+ * Checks every request of a member's session before it is appended to the log. This is the only place in which a space
+ * enforces rights and the ownership of jobs for sessions. {@link EntryRules} checks the requests that refer to entries,
+ * and {@link RequiredRights} covers the other requests. Confined to the space's thread.
+ */
+public final class RequestAuthorizer {
+    /** The prefix of the locks by which workers tell whether the parent of a subtask is running. */
+    private static final String PARENT_LOCK_PREFIX = "subtasks of ";
+
+    private final Caller caller;
+    private final EntryRules entries;
+    private final WorkerLockLimiter locks;
+
+    /** Creates the authorizers of one leader term, which share its caches and counters. */
+    public static final class Factory {
+        private final EntryClassifier classifier = new EntryClassifier();
+        private final WorkerLockLimiter locks = new WorkerLockLimiter();
+        private final SpaceAccessControl permits;
+        private final WorkerMessageLimiter limiter;
+
+        /** @param clock supplies space time in milliseconds */
+        public Factory(SpaceAccessControl permits, LongSupplier clock) {
+            this.permits = permits;
+            this.limiter = new WorkerMessageLimiter(clock);
+        }
+
+        /** Returns an authorizer for a session, which is valid while the member has the given rights. */
+        public RequestAuthorizer create(Member member, Set<Right> rights, SessionView session) {
+            var caller = new Caller(member, rights, session, classifier, permits);
+            if (!session.isScoped() && !rights.contains(Right.WRITE)) {
+                locks.track(caller);
+            }
+            return new RequestAuthorizer(
+                    caller,
+                    session.isScoped() ? new TaskEntryRules(caller) : new MemberEntryRules(caller, limiter),
+                    locks);
+        }
+    }
+
+    private RequestAuthorizer(Caller caller, EntryRules entries, WorkerLockLimiter locks) {
+        this.locks = locks;
+        this.caller = caller;
+        this.entries = entries;
+    }
+
+    /**
+     * Returns the request to execute: the given one, or a copy that selects only the entries that the member may
+     * access. A repeated request that was already executed is always allowed, because it only gets its original reply.
+     *
+     * @throws AccessRefusedException if the request must not be executed
+     */
+    public Request authorize(Request request) throws AccessRefusedException {
+        try {
+            if (request instanceof Request.Guarded guarded) {
+                requireApplicationRights();
+                return new Request.Guarded(guarded.guards(), check(guarded.request()));
+            }
+            return check(request);
+        } catch (AccessRefusedException e) {
+            if (request instanceof Operation && caller.view().isDone(request.sequence())) {
+                return request;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns whether the member may receive an event of one of its registrations. */
+    public boolean mayReceive(Completions.Event event) {
+        return caller.has(Right.NOTIFY) && (event.entry() == null || caller.has(Right.READ))
+                || isWorkersJobList(LeaseKind.REGISTRATION, event.registration());
+    }
+
+    private Request check(Request request) throws AccessRefusedException {
+        if (entries instanceof TaskEntryRules scope) {
+            if (RequiredRights.missing(request, Set.of()) == null) {
+                return request;
+            }
+            caller.require(Right.RUN_JOBS);
+            scope.task();
+        } else if (transactionOf(request) != 0) {
+            caller.require(Right.TRANSACTIONS);
+        }
+        if (request instanceof Request.Write write) {
+            entries.checkWrites(List.of(write.entry()));
+        } else if (request instanceof Request.Match match) {
+            return checkMatch(match);
+        } else if (request instanceof Request.Commit commit) {
+            checkTransaction(commit.transaction());
+            entries.checkCommit(commit);
+        } else if (request instanceof Request.WriteBatch batch) {
+            entries.checkWrites(batch.entries());
+        } else if (request instanceof Request.TakeBatch batch) {
+            return entries.checkBatch(batch);
+        } else if (request instanceof Request.RenewLease renew) {
+            checkLease(renew.kind(), renew.id(), false);
+        } else if (request instanceof Request.CancelLease cancel) {
+            checkLease(cancel.kind(), cancel.id(), true);
+        } else if (!caller.view().isScoped()) { // the engine decides about the other requests of a scoped session
+            return checkUnscoped(request);
+        }
+        return request;
+    }
+
+    /** Avoids testing for an interface, which is slow on a path that sees several request classes. */
+    private static long transactionOf(Request request) {
+        if (request instanceof Request.Write write) {
+            return write.transaction();
+        } else if (request instanceof Request.Match match) {
+            return match.transaction();
+        }
+        return request instanceof Operation.Transactional under ? under.transaction() : 0;
+    }
+
+    private Request checkMatch(Request.Match match) throws AccessRefusedException {
+        Use use;
+        if (match.holdMillis() != 0) {
+            use = Use.HOLD;
+        } else if (match.kind().takes()) {
+            use = Use.TAKE;
+        } else {
+            use = match.transaction() == 0 ? Use.READ : Use.READ_AND_LOCK;
+        }
+        Template allowed = entries.checkTemplate(match.template(), use);
+        return new Request.Match(
+                match.sequence(),
+                match.kind(),
+                match.transaction(),
+                allowed,
+                match.timeoutMillis(),
+                match.holdMillis());
+    }
+
+    /** Without the right to transactions, the only transactions that a session can have are its task leases. */
+    private void checkTransaction(long transaction) throws AccessRefusedException {
+        if (!caller.has(Right.RUN_JOBS) || SessionView.isSharedTransaction(transaction)) {
+            caller.require(Right.TRANSACTIONS);
+        }
+    }
+
+    private void checkLease(LeaseKind kind, long id, boolean cancels) throws AccessRefusedException {
+        if (kind == LeaseKind.ENTRY) {
+            entries.checkLeaseChange(id, cancels);
+        } else if (kind == LeaseKind.TRANSACTION) {
+            checkTransaction(id);
+        } else {
+            checkQuery(kind, id);
+        }
+    }
+
+    /** Checks the use of an existing registration or match set. */
+    private void checkQuery(LeaseKind kind, long id) throws AccessRefusedException {
+        Right right = kind == LeaseKind.REGISTRATION ? Right.NOTIFY : Right.READ;
+        if (!caller.has(right) && !isWorkersJobList(kind, id)) {
+            throw caller.has(Right.RUN_JOBS)
+                            && caller.view().typesSelectedBy(kind, id).isEmpty()
+                    ? new AccessRefusedException(SessionView.unknownLease())
+                    : caller.lacks(right);
+        }
+    }
+
+    private boolean isWorkersJobList(LeaseKind kind, long id) {
+        return caller.has(Right.RUN_JOBS) && caller.selectsOnlyJobs(kind, id);
+    }
+
+    private Request checkUnscoped(Request request) throws AccessRefusedException {
+        if (request instanceof Request.OpenContents open) {
+            return checkListing(open);
+        } else if (request instanceof Request.ReadContents read) {
+            checkQuery(LeaseKind.CONTENTS, read.contents());
+        } else if (request instanceof Request.Abort abort) {
+            checkTransaction(abort.transaction());
+        } else if (request instanceof Request.OpenScope open) {
+            checkScope(open);
+        } else if (request instanceof Request.DefineType define) {
+            if (!EntryClassifier.isGridType(define.type()) && !caller.view().isDefined(define.type())) {
+                requireApplicationRights();
+            }
+        } else if (request instanceof Request.DescribeType describe) {
+            if (!caller.usesApplicationEntries()
+                    && !EntryClassifier.isGridType(
+                            caller.type(describe.typeId()).type())) {
+                throw caller.lacks(Right.READ);
+            }
+        } else if (!isNeededByWorker(request)) {
+            caller.requireRightsFor(request);
+        } else if (request instanceof Request.AcquireLock && !caller.has(Right.WRITE)) {
+            locks.admit(caller, request.sequence());
+        }
+        return request;
+    }
+
+    private Request checkListing(Request.OpenContents open) throws AccessRefusedException {
+        if (open.transaction() == 0) {
+            if (!caller.has(Right.READ) && !isJobList(open.templates())) {
+                throw caller.lacks(Right.READ);
+            }
+            return open;
+        }
+        List<Template> allowed = new ArrayList<>();
+        for (Template template : open.templates()) {
+            allowed.add(entries.checkTemplate(template, Use.READ_AND_LOCK));
+        }
+        return new Request.OpenContents(
+                open.sequence(), open.transaction(), allowed, open.leaseMillis(), open.maxEntries(), open.count());
+    }
+
+    /** Returns whether the member is a worker and the templates select nothing but the list of jobs. */
+    private boolean isJobList(List<Template> templates) throws AccessRefusedException {
+        for (Template template : templates) {
+            if (caller.fieldsOf(template).kind() != EntryKind.JOB) {
+                return false;
+            }
+        }
+        return caller.has(Right.RUN_JOBS);
+    }
+
+    private void checkScope(Request.OpenScope open) throws AccessRefusedException {
+        caller.require(Right.RUN_JOBS);
+        List<StoredEntry> taken = caller.view().takenUnder(open.transaction());
+        if (taken.isEmpty()) {
+            throw new AccessRefusedException(SessionView.unknownTransaction(open.transaction()));
+        } else if (!open.field().equals("job") || caller.tasksIn(taken).isEmpty()) {
+            throw caller.denied("open this scoped session", "the scope must be the job of a leased task");
+        }
+    }
+
+    private boolean isNeededByWorker(Request request) throws AccessRefusedException {
+        if (request instanceof Request.Register register) {
+            return isJobList(register.templates());
+        }
+        return request instanceof Request.AcquireLock acquire
+                && caller.has(Right.RUN_JOBS)
+                && acquire.lock().startsWith(PARENT_LOCK_PREFIX)
+                && !caller.tasksIn(caller.view().held()).isEmpty();
+    }
+
+    private void requireApplicationRights() throws AccessRefusedException {
+        if (!caller.usesApplicationEntries()) {
+            throw caller.denied(
+                    "use application entries", "the member lacks the rights 'read', 'write', 'take' and 'notify'");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package org.gridspace.server.access;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import org.gridspace.vocabulary.Refusal;
+
+/**
+ * Limits the number of messages that workers write for other owners' jobs: offers to run a job, and requests for a
+ * job's key. A message counts for the whole lease with which it was written, so the count includes messages that are
+ * still on their way to the log. A new leader starts counting from zero. Confined to the space's thread.
+ */
+final class WorkerMessageLimiter {
+    static final int MAX_BYTES = 8 << 10;
+    static final long MAX_LEASE_MILLIS = 30_000;
+
+    /** A member may have hundreds of workers, each of which writes an offer per job every second. */
+    static final int MAX_PER_JOB = 2_000;
+
+    static final int MAX_PER_MEMBER = 8_000;
+
+    private final LongSupplier clock;
+    private final Map<String, Account> accounts = new HashMap<>();
+
+    private record Message(UUID job, long expiresAtMillis) {}
+
+    private static final class Account {
+        final PriorityQueue<Message> messages = new PriorityQueue<>(Comparator.comparingLong(Message::expiresAtMillis));
+        final Map<UUID, Integer> countByJob = new HashMap<>();
+
+        void expire(long nowMillis) {
+            while (!messages.isEmpty() && messages.element().expiresAtMillis() <= nowMillis) {
+                countByJob.computeIfPresent(messages.remove().job(), (job, count) -> count == 1 ? null : count - 1);
+            }
+        }
+    }
+
+    /** @param clock supplies space time in milliseconds */
+    WorkerMessageLimiter(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** Counts a message, or refuses it if it exceeds a limit. */
+    void admit(Caller caller, EntryFields message, long leaseMillis) throws AccessRefusedException {
+        UUID job = message.job();
+        if (job == null
+                || message.packed().length > MAX_BYTES
+                || leaseMillis <= 0
+                || leaseMillis > MAX_LEASE_MILLIS
+                || !message.isDecodable()) {
+            throw caller.denied(
+                    "write this " + message.className(),
+                    "it must name a job, contain valid values of at most " + MAX_BYTES
+                            + " bytes, and have a lease of at most " + MAX_LEASE_MILLIS + " ms");
+        }
+        long now = clock.getAsLong();
+        Account account = accounts.computeIfAbsent(caller.member().name(), name -> new Account());
+        account.expire(now);
+        if (account.messages.size() >= MAX_PER_MEMBER || account.countByJob.getOrDefault(job, 0) >= MAX_PER_JOB) {
+            throw new AccessRefusedException(
+                    Refusal.LIMIT,
+                    caller.member()
+                            + " has written too many offers to run tasks and requests for job keys; the limits are "
+                            + MAX_PER_JOB + " per job and " + MAX_PER_MEMBER
+                            + " in total. Try again when their leases have expired");
+        }
+        account.messages.add(new Message(job, now + leaseMillis));
+        account.countByJob.merge(job, 1, Integer::sum);
+    }
+}

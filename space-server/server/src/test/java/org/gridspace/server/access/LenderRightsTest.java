@@ -1,0 +1,383 @@
+package org.gridspace.server.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.gridspace.server.access.RawSession.LONG;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import net.jini.core.entry.Entry;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.insight.Question;
+import org.gridspace.job.ControlEntry;
+import org.gridspace.job.JobEntry;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskQueues;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.keys.Role;
+import org.gridspace.server.contract.Note;
+import org.gridspace.task.JobBound;
+import org.gridspace.task.SubtaskResult;
+import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.vocabulary.ChunkHash;
+import org.gridspace.vocabulary.EventKind;
+import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.heap.HeapId;
+import org.gridspace.vocabulary.heap.HeapReading;
+import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.AccessRequest;
+import org.gridspace.wire.ClientPreface;
+import org.gridspace.wire.HeapRequest;
+import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.Reply;
+import org.gridspace.wire.Request;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Shows for every request type and every job entry class what a lender may do. Both are found by reflection, so a new
+ * one fails these tests until it has a row here.
+ */
+class LenderRightsTest extends JobScenario {
+    /**
+     * The operations that succeed on an entry with the number of task 0: without a lease, with the lease of task 0, and
+     * in the scoped session of task 0. Tasks and subtasks of other shapes are tested in {@link JobProtectionTest}.
+     */
+    private static final String ENTRIES = """
+            AnnouncementEntry   |                    |                    |
+            AttestedResultEntry |                    |                    |
+            CodeEntry           |                    | read               |
+            ControlEntry        |                    | read               |
+            GrantedTaskEntry    |                    |                    |
+            InputEntry          |                    |                    |
+            JobEntry            | read list notify   | read list notify   |
+            JobKeyEntry         | read               | read               |
+            JobKeyRequestEntry  | write              | write commit       |
+            JobSpecEntry        | read list notify   | read list notify   |
+            LaterTaskEntry      |                    |                    |
+            LogEntry            |                    |                    |
+            OfferEntry          |                    |                    |
+            OutputEntry         |                    | write commit       |
+            QueuedTaskEntry     | read hold          | read hold          |
+            ResultEntry         |                    |                    |
+            SharedEntry         |                    |                    | read take batch write
+            StatusEntry         |                    |                    |
+            SubtaskResult       |                    |                    |
+            SubtaskResultEntry  |                    |                    | read take batch
+            TaskAttempt         |                    | write commit       |
+            TaskCheckpoint      |                    |                    | read take batch write
+            TaskEntry           |                    |                    |
+            TaskProgress        |                    |                    | read take batch write
+            TaskResultEntry     |                    | commit             |
+            ThanksEntry         |                    |                    |
+            Tile                |                    |                    | read take batch write
+            WorkerOfferEntry    | write              | write commit       |
+            """;
+
+    private static final byte[] BYTES = {1};
+    private static final ChunkHash HASH = ChunkHash.of(BYTES);
+    private static final HeapId HEAP = new HeapId(1, 2);
+    private static final long SHARED = 1L << 41;
+
+    private final Set<Class<?>> classified = new HashSet<>();
+    private RawSession lender;
+
+    @BeforeEach
+    void openLender() throws Exception {
+        ada.define(RawSession.pack(new Tile()).type());
+        lender = open(Role.LENDER);
+    }
+
+    private static List<Class<?>> entryClasses() {
+        List<Class<?>> classes = new ArrayList<>(List.of(Tile.class));
+        for (JavaClass found : new ClassFileImporter().importPackages("org.gridspace.job", "org.gridspace.task")) {
+            if (found.getPackageName().matches("org\\.gridspace\\.(job|task)")
+                    && Entry.class.isAssignableFrom(found.reflect())
+                    && !found.isEquivalentTo(JobBound.class)) {
+                classes.add(found.reflect());
+            }
+        }
+        classes.sort(Comparator.comparing(Class::getSimpleName));
+        return classes;
+    }
+
+    /** Returns an entry that has everything in common with task 0 of a job, and every field that grants access. */
+    private static Entry sample(Class<?> entryClass, UUID job) throws ReflectiveOperationException {
+        Map<String, Object> values = Map.of(
+                "job", job, "number", 0, "task", 0, "attempt", ATTEMPT, "queue", TaskQueues.OPEN, "workerKey", "key");
+        var entry = (Entry) entryClass.getConstructor().newInstance();
+        for (Field field : entryClass.getFields()) {
+            if (field.getType().isInstance(values.get(field.getName()))) {
+                field.set(entry, values.get(field.getName()));
+            }
+        }
+        if (entry instanceof SubtaskResult result) {
+            result.subtask = 9L;
+        } else if (entry instanceof SubtaskResultEntry result) {
+            result.root = 0;
+            result.subtask = 9L;
+        }
+        return entry;
+    }
+
+    /** Puts an entry into the space in the regular way, and returns its ID. */
+    private long plant(Entry entry, UUID job) throws Exception {
+        Entry task;
+        if (entry instanceof SubtaskResult) {
+            var old = new TaskEntry();
+            old.job = job;
+            old.subtask = 9L;
+            task = old;
+        } else if (entry instanceof SubtaskResultEntry) {
+            task = subtask(job, 0, 9);
+        } else if (entry instanceof ResultEntry) {
+            task = entry instanceof TaskResultEntry ? task(job, 0) : TaskEntry.template(job, 0);
+        } else {
+            return ada.put(entry);
+        }
+        ada.put(task);
+        return ((Reply.Committed) ada.commit(ada.lease(task), entry)).entryIds()[0];
+    }
+
+    private static String allowed(RawSession session, Entry entry, long existing, long lease) throws Exception {
+        List<Template> templates = List.of(session.template(entry));
+        Map<String, Reply> replies = new LinkedHashMap<>();
+        replies.put("renew", session.renew(existing));
+        replies.put("cancel", session.cancel(existing));
+        replies.put("read", session.read(entry));
+        replies.put("list", session.ask(n -> new Request.OpenContents(n, 0, templates, LONG, 10, 10)));
+        replies.put("notify", session.ask(n -> new Request.Register(n, 0, EventKind.AVAILABLE, templates, LONG)));
+        replies.put("take", session.take(entry));
+        replies.put("batch", session.takeAll(entry));
+        Reply held = session.match(MatchKind.TAKE, 0, templates.get(0), LONG);
+        replies.put("hold", held);
+        if (held instanceof Reply.Found found) {
+            session.ask(n -> new Request.Abort(n, found.transaction()));
+        }
+        replies.put("write", session.write(entry, 10_000));
+        replies.put("commit", session.commit(lease, entry));
+        replies.values().removeIf(Reply.Refused.class::isInstance);
+        return String.join(" ", replies.keySet());
+    }
+
+    @Test
+    void everyEntryClass_allowsWhatItsRowSays() throws Exception {
+        var table = new StringBuilder();
+        for (Class<?> entryClass : entryClasses()) {
+            UUID id = newJob();
+            Entry entry = sample(entryClass, id);
+            long existing = plant(entry, id);
+            String withoutLease = allowed(lender, entry, existing, 1L << 30);
+            long lease = submitAndLease(lender, task(id, 0));
+            String inScope;
+            try (RawSession scoped = scope(lender, Role.LENDER, lease)) {
+                inScope = allowed(scoped, entry, existing, lease);
+            }
+            existing = plant(entry, id);
+            String withLease = allowed(lender, entry, existing, lease);
+            table.append(String.join(" | ", entryClass.getSimpleName(), withoutLease, withLease, inScope) + "\n");
+        }
+        assertThat(table.toString().replaceAll(" +", " ").lines().map(String::strip))
+                .containsExactlyElementsOf(ENTRIES.replaceAll(" +", " ").lines().toList());
+    }
+
+    @Test
+    void everyJobEntryClass_hasAKind() {
+        List<Class<?>> withKind = new ArrayList<>(List.of(Tile.class));
+        Stream.of(EntryKind.values()).forEach(kind -> withKind.addAll(kind.classes()));
+        assertThat(withKind).containsExactlyInAnyOrderElementsOf(entryClasses());
+    }
+
+    private static Stream<Class<?>> implementations(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(LenderRightsTest::implementations)
+                : Stream.of(type);
+    }
+
+    private Reply send(RawSession session, LongFunction<Request> request) throws Exception {
+        classified.add(request.apply(1).getClass());
+        return session.ask(request);
+    }
+
+    private void denied(LongFunction<Request> request) throws Exception {
+        assertDenied(send(lender, request));
+    }
+
+    private Reply accepted(LongFunction<Request> request) throws Exception {
+        Reply reply = send(lender, request);
+        assertAccepted(reply);
+        return reply;
+    }
+
+    @Test
+    void everyRequestType_isAllowedOnlyAsFarAsAWorkerNeedsIt() throws Exception {
+        requestsAboutTheSession();
+        requestsForApplications();
+        requestsForTheListOfJobs();
+        requestsUnderALease();
+        requestsForChunks();
+        accepted(Request.CloseSession::new);
+        assertAccepted(send(open(Role.LENDER), Request.AbandonSession::new));
+        assertThat(classified)
+                .containsExactlyInAnyOrderElementsOf(
+                        implementations(Request.class).distinct().toList());
+    }
+
+    private void requestsAboutTheSession() throws Exception {
+        assertAccepted(send(connect(Role.LENDER, 0), n -> new Request.OpenSession(n, 1, 1, LONG)));
+        assertAccepted(send(connect(Role.LENDER, 0), n -> new Request.AttachSession(n, 1, 1, 0)));
+        for (Request unanswered :
+                List.of(new Request.Acknowledge(0, 0, new long[0]), new Request.AcknowledgeEvents(0, 0))) {
+            classified.add(unanswered.getClass());
+            lender.send(n -> unanswered);
+        }
+        accepted(Request.RenewSession::new);
+        accepted(n -> new Request.Introduce(n, "worker"));
+        accepted(n -> new Request.Withdraw(n, 1));
+        accepted(n -> new AccessRequest(n, ""));
+        denied(n -> new AccessRequest(n, "lender everything *"));
+        accepted(n -> new Request.InheritRegistrations(n, 1, 1, 0));
+    }
+
+    private void requestsForApplications() throws Exception {
+        long id = ada.put(tile(job));
+        Template tile = lender.template(tile(job));
+        NewEntry entry = lender.newEntry(tile(job), LONG);
+        denied(n -> new Request.DefineType(n, RawSession.pack(new Note()).type()));
+        denied(n -> new Request.DescribeType(n, tile.typeId()));
+        denied(Request.TakeCensus::new);
+        denied(n -> new Request.Ask(n, new Question.Figures()));
+        denied(n -> new Request.CutShort(n, true, 1));
+        denied(n -> new Request.Write(n, 0, entry));
+        denied(n -> new Request.WriteBatch(n, 0, List.of(entry)));
+        for (Template template : List.of(tile, lender.template(PackedEntry.ANY))) {
+            for (MatchKind kind : MatchKind.values()) {
+                denied(n -> new Request.Match(n, kind, 0, template, 0, 0));
+            }
+            denied(n -> new Request.Match(n, MatchKind.TAKE, 0, template, 0, LONG));
+            denied(n -> new Request.TakeBatch(n, 0, List.of(template), 0, 1));
+            denied(n -> new Request.OpenContents(n, 0, List.of(template), LONG, 1, 1));
+            denied(n -> new Request.Register(n, 0, EventKind.WRITTEN, List.of(template), LONG));
+        }
+        denied(n -> new Request.RenewLease(n, LeaseKind.ENTRY, id, 1));
+        denied(n -> new Request.CancelLease(n, LeaseKind.ENTRY, id));
+        assertAccepted(ada.ask(n -> new Request.Begin(n, SHARED, LONG)));
+        denied(n -> new Request.Begin(n, 0, LONG));
+        denied(n -> new Request.Commit(n, SHARED, List.of()));
+        denied(n -> new Request.Abort(n, SHARED));
+        denied(n -> new Request.CancelLease(n, LeaseKind.TRANSACTION, SHARED));
+        denied(n -> new Request.Enlist(n, SHARED + 1, 1, BYTES));
+        denied(n -> new Request.Join(n, SHARED, 1, BYTES));
+        denied(n -> new Request.GetState(n, SHARED));
+        denied(n -> new Request.Settle(n, SHARED, true, 0));
+        denied(n -> new Request.AwaitSignal(n, "subtasks of 1", 1, "condition", 1));
+        denied(n -> new Request.Signal(n, "subtasks of 1", 1, "condition", true));
+        denied(n -> new HeapRequest.FindHeap(n, "counter", HEAP, LONG));
+        denied(n -> new HeapRequest.Sync(
+                n,
+                new HeapStep(HEAP, 0, 0, List.of(), List.of(), List.of(), List.of(), new HeapStep.End(), List.of())));
+        assertRefused(
+                send(lender, n -> new HeapRequest.ReadHeap(n, new HeapReading(HEAP, 4, 0, 0, 1))),
+                Refusal.UNKNOWN_HEAP);
+        assertAccepted(ada.read(tile(job)));
+    }
+
+    private void requestsForTheListOfJobs() throws Exception {
+        List<Template> jobs = List.of(lender.template(new JobEntry()));
+        accepted(n -> new Request.DescribeType(n, jobs.get(0).typeId()));
+        long own = ((Reply.Registered) accepted(n -> new Request.Register(n, 0, EventKind.AVAILABLE, jobs, LONG)))
+                .registration();
+        long others = ((Reply.Registered) ada.ask(n -> new Request.Register(n, 0, EventKind.WRITTEN, jobs, LONG)))
+                .registration();
+        ada.put(JobEntry.template(job));
+        ada.put(JobEntry.template(newJob()));
+        assertThat(lender.events()).hasSize(2);
+        var page = (Reply.ContentsPage) accepted(n -> new Request.OpenContents(n, 0, jobs, LONG, 10, 1));
+        accepted(n -> new Request.ReadContents(n, page.contents(), 0, 10));
+        List<Template> mixed = List.of(jobs.get(0), lender.template(new ResultEntry()));
+        denied(n -> new Request.OpenContents(n, 0, mixed, LONG, 10, 1));
+        denied(n -> new Request.Register(n, 0, EventKind.WRITTEN, mixed, LONG));
+        denied(n -> new Request.DeliverDirectly(n, own, BYTES, BYTES));
+        assertRefused(
+                lender.ask(n -> new Request.CancelLease(n, LeaseKind.REGISTRATION, others)), Refusal.UNKNOWN_LEASE);
+        accepted(n -> new Request.CancelLease(n, LeaseKind.REGISTRATION, own));
+    }
+
+    private void requestsUnderALease() throws Exception {
+        denied(n -> new Request.AcquireLock(n, "subtasks of 1", 0));
+        long lease = submitAndLease(lender, task(job, 0));
+        accepted(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, lease, LONG));
+        denied(n -> new Request.AcquireLock(n, "scene", 0));
+        long token = ((Reply.LockGranted) accepted(n -> new Request.AcquireLock(n, "subtasks of 1", 0))).token();
+        denied(n -> new Request.Guarded(
+                List.of(new Request.Guard("subtasks of 1", token)), new Request.Commit(n, lease, List.of())));
+        accepted(n -> new Request.ReleaseLock(n, "subtasks of 1", token));
+        denied(n -> new Request.OpenScope(n, 2, 2, LONG, lease, "queue", LONG));
+        accepted(n -> new Request.OpenScope(n, 2, 2, LONG, lease, "job", LONG));
+        accepted(n -> new Request.Abort(n, lease));
+        assertAccepted(lender.commit(lender.lease(task(job, 0)), result(job, 0)));
+    }
+
+    private void requestsForChunks() throws Exception {
+        lender = connect(Role.LENDER, ClientPreface.FOR_CHUNKS);
+        accepted(n -> new PieceRequest.Put(n, HASH, BYTES));
+        accepted(n -> new PieceRequest.Find(n, List.of(HASH)));
+        denied(n -> new PieceRequest.Drop(n, List.of(HASH, HASH)));
+        denied(n -> new PieceRequest.OpenInput(n, "input"));
+        assertThat(accepted(n -> new PieceRequest.Get(n, HASH))).isInstanceOf(Reply.PieceIs.class);
+        lender = connect(Role.LENDER, ClientPreface.FOR_CHUNKS | ClientPreface.FROM_HOST);
+        denied(n -> new PieceRequest.Drop(n, List.of(HASH, HASH)));
+        lender = open(Role.LENDER);
+    }
+
+    @Test
+    void javaSpacesApi_readsAndChangesNothing() throws Exception {
+        ada.put(tile(job));
+        plant(result(job, 0), job);
+        RemoteSpace space = keyed.proxy(member("lender", Role.LENDER));
+        keyed.closing(space.client());
+        for (Entry entry : Arrays.asList(tile(job), result(job, 0), new ResultEntry(), new Note("a", 1), null)) {
+            List<Entry> templates = Arrays.asList(entry);
+            List<ThrowingCallable> calls = List.of(
+                    () -> space.read(entry, null, 0),
+                    () -> space.take(entry, null, 0),
+                    () -> space.take(templates, null, 0, 10),
+                    () -> space.contents(templates, null, LONG, 10),
+                    () -> space.notify(entry, null, event -> {}, LONG, null),
+                    () -> space.write(entry == null ? ControlEntry.cancelJob(job) : entry, null, LONG));
+            calls.forEach(
+                    call -> assertThatThrownBy(call).hasMessageContainingAll("lender (lender)", "lacks the right"));
+        }
+        assertAccepted(ada.read(tile(job)));
+        assertAccepted(ada.read(result(job, 0)));
+    }
+
+    @Test
+    void storedRulesWithoutALenderLine_allowNothing() throws Exception {
+        assertAccepted(admin.ask(n -> new AccessRequest(n, "role admin everything *\nrole worker run-jobs *")));
+        lender = open(Role.LENDER);
+        assertThat(lender.match(MatchKind.TAKE, 0, lender.template(task(job, 0)), LONG))
+                .asString()
+                .contains("lacks the right 'run-jobs'");
+        assertDenied(lender.read(new JobEntry()));
+    }
+}

@@ -1,0 +1,389 @@
+package org.gridspace.viewer.model;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.gridspace.client.RequestRefused;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.entry.EntryType;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Filter;
+import org.gridspace.insight.Question;
+import org.gridspace.viewer.diagnosis.WaitDiagnosis;
+import org.gridspace.viewer.diagnosis.WaitExplainer;
+import org.jspecify.annotations.Nullable;
+
+/** Polls one space and holds the console's current view of it. Thread-safe; only one poll runs at a time. */
+public final class SpacePoller implements AutoCloseable {
+    private static final long TIMEOUT_MILLIS = 3_000;
+    private static final long SHORT_WAIT_MILLIS = 500;
+    private static final int MAX_ROUNDS = 64;
+
+    private final String name;
+    private final SpaceDirectory spaceDirectory;
+    private final ClientNameCache names = new ClientNameCache();
+    private final RateHistory history = new RateHistory();
+    private final BlockedRequestMonitor waits;
+    private final TaskWaitAnalyzer tasks;
+    private final Object pollLock = new Object();
+    // The following fields are guarded by the lock above.
+    private final OperationCounter counter = new OperationCounter();
+    private final OperationRateMeter rateMeter = new OperationRateMeter();
+    private int round;
+    private List<SpaceOverview.Host> hosts = List.of();
+    private List<TransactionSummary> transactions = List.of();
+    private long unreachableSince;
+    private @Nullable Exception failure;
+
+    /** The milliseconds by which space time is ahead of the local clock. */
+    private volatile long aheadMillis;
+
+    private volatile @Nullable SpaceClient client;
+    private volatile @Nullable SpaceOverview overview;
+
+    /** Creates a view that has not polled the space yet. */
+    public SpacePoller(String name, SpaceDirectory spaceDirectory) {
+        this.name = name;
+        this.spaceDirectory = spaceDirectory;
+        this.waits = new BlockedRequestMonitor(this, names);
+        this.tasks = new TaskWaitAnalyzer(spaceDirectory);
+    }
+
+    /** Returns the name of the space. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the result of the last poll, or null if there has been none. */
+    public @Nullable SpaceOverview overview() {
+        return overview;
+    }
+
+    /** Returns the result of the last poll, polling first if there has been none. */
+    public SpaceOverview seen() {
+        SpaceOverview last = overview;
+        if (last != null) {
+            return last;
+        }
+        synchronized (pollLock) {
+            last = overview;
+            return last == null ? refresh() : last;
+        }
+    }
+
+    /** Returns the operation rates of the last hour. */
+    public List<?> history() {
+        return history.points();
+    }
+
+    /** Returns the blocked requests, starting with those that cannot be served. */
+    public List<BlockedRequestSummary> waits() {
+        return waits.lines();
+    }
+
+    /**
+     * Like {@link #waits()}, but first polls until all requests that have waited for some time have been analyzed, up
+     * to a maximum number of rounds.
+     */
+    public List<BlockedRequestSummary> allWaits() {
+        for (int round = 0; round < MAX_ROUNDS && !waits.isComplete(); round++) {
+            refresh();
+        }
+        return waits.lines();
+    }
+
+    /** Returns the clients of the space. */
+    public List<Answer.Client> clients() {
+        return names.all();
+    }
+
+    /** Returns the open transactions, oldest first. */
+    public List<TransactionSummary> transactions() throws Exception {
+        SpaceClient space = space();
+        names.refresh(space, TIMEOUT_MILLIS);
+        return new TransactionInspector(space, names, nowMillis()).lines();
+    }
+
+    /** Returns an estimate of the current space time. */
+    long nowMillis() {
+        return System.currentTimeMillis() + aheadMillis;
+    }
+
+    /** Returns the name of a client, or an empty string for number 0. */
+    public String clientName(long number) {
+        return number == 0 ? "" : names.of(number);
+    }
+
+    /** Polls the space. If it is unreachable, the result contains an alert. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // any failure is shown as an alert, and polling continues
+    public SpaceOverview refresh() {
+        synchronized (pollLock) {
+            SpaceOverview seen;
+            try {
+                seen = poll();
+                unreachableSince = 0;
+                failure = null;
+            } catch (Exception e) {
+                failure = e;
+                if (e instanceof InterruptedException) {
+                    Thread.currentThread().interrupt();
+                }
+                seen = unreachable();
+            }
+            overview = seen;
+            return seen;
+        }
+    }
+
+    /** Throws the exception of the last poll if that poll failed. Intended for callers that must not use stale data. */
+    public void requireLastPollSucceeded() throws Exception {
+        synchronized (pollLock) {
+            if (failure != null) {
+                throw failure;
+            }
+        }
+    }
+
+    /** Returns the access denial that made the last poll fail, or null if there was none. */
+    public @Nullable PolicyDenied denial() {
+        synchronized (pollLock) {
+            return failure == null ? null : RequestRefused.denialOf(failure);
+        }
+    }
+
+    private SpaceOverview unreachable() {
+        long now = System.currentTimeMillis();
+        unreachableSince = unreachableSince == 0 ? now : unreachableSince;
+        SpaceOverview last = overview;
+        long awayMillis = Math.max(1, now - unreachableSince);
+        PolicyDenied denial = denial();
+        List<SpaceOverview.Alert> alerts = List.of(
+                denial == null
+                        ? SpaceAlerts.unreachable(name, now - unreachableSince)
+                        : SpaceAlerts.denied(name, denial));
+        return last == null
+                ? nothing(alerts, hosts, awayMillis)
+                : new SpaceOverview(
+                        name,
+                        last.now(),
+                        last.last(),
+                        alerts,
+                        last.figures(),
+                        last.classes(),
+                        last.shared(),
+                        last.hosts(),
+                        last.transactions(),
+                        awayMillis);
+    }
+
+    /** Returns the empty overview that is shown to a user who may not read the space. */
+    public SpaceOverview deniedBy(PolicyDenied denial) {
+        return nothing(List.of(SpaceAlerts.denied(name, denial)), List.of(), 1);
+    }
+
+    private SpaceOverview nothing(
+            List<SpaceOverview.Alert> alerts, List<SpaceOverview.Host> itsHosts, long awayMillis) {
+        var figures = new SpaceOverview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        return new SpaceOverview(
+                name,
+                System.currentTimeMillis(),
+                0,
+                alerts,
+                figures,
+                List.of(),
+                List.of(),
+                itsHosts,
+                List.of(),
+                awayMillis);
+    }
+
+    private SpaceOverview poll() throws Exception {
+        SpaceClient space = space();
+        String place = space.onlooker().place();
+        Answer.Figures figures = get(space.onlooker().look(new Question.Figures(), Answer.Figures.class));
+        long nanos = System.nanoTime();
+        counter.update(figures, place);
+        Answer.Heaps heaps = get(space.onlooker().look(new Question.Heaps(), Answer.Heaps.class));
+        aheadMillis = figures.nowMillis() - System.currentTimeMillis();
+        if (round % 5 == 0) {
+            names.refresh(space, TIMEOUT_MILLIS);
+            hosts = spaceDirectory.hosts(name);
+            transactions = figures.transactions() == 0
+                    ? List.of()
+                    : new TransactionInspector(space, names, figures.nowMillis()).notable();
+        }
+        if (round++ % 2 == 0 || waits.doubtful() == 0) { // never report from cached data that all waits are normal
+            waits.refresh(space, figures);
+        }
+        List<Integer> numbers =
+                figures.types().stream().map(Answer.TypeFigures::type).toList();
+        boolean hasCounted = rateMeter.update(counter, numbers, nanos, figures.nowMillis());
+        List<SpaceOverview.ClassFigures> classes = classes(space, figures, numbers);
+        SpaceOverview.Figures sums = sums(figures, classes);
+        if (hasCounted) {
+            history.add(figures.nowMillis(), nanos, counter.total(), sums.entries());
+        }
+        List<SpaceOverview.Alert> alerts =
+                SpaceAlerts.of(name, figures, hosts, waits.lines(), transactions, names.all());
+        return new SpaceOverview(
+                name,
+                figures.nowMillis(),
+                figures.lastEntry(),
+                alerts,
+                sums,
+                classes,
+                heaps.first().stream().map(SpaceOverview.Shared::of).toList(),
+                hosts,
+                transactions,
+                0);
+    }
+
+    private List<SpaceOverview.ClassFigures> classes(SpaceClient space, Answer.Figures figures, List<Integer> numbers)
+            throws Exception {
+        Map<Integer, EntryType> types = get(space.onlooker().typesOf(numbers));
+        var versions = new ClassVersionLabeler(types.values());
+        return figures.types().stream()
+                .map(type -> classFigures(type, types.getOrDefault(type.type(), EntryType.ANY), versions))
+                .sorted(Comparator.comparingLong(SpaceOverview.ClassFigures::entries)
+                        .reversed())
+                .toList();
+    }
+
+    private SpaceOverview.ClassFigures classFigures(
+            Answer.TypeFigures figures, EntryType type, ClassVersionLabeler versions) {
+        OperationRateMeter.Rates rates = rateMeter.of(figures.type());
+        return new SpaceOverview.ClassFigures(
+                figures.type(),
+                EntryType.simpleName(type.className()),
+                type.className(),
+                figures.entries(),
+                figures.held(),
+                figures.bytes(),
+                rates.written(),
+                rates.taken(),
+                versions.of(type));
+    }
+
+    private SpaceOverview.Figures sums(Answer.Figures figures, List<SpaceOverview.ClassFigures> classes) {
+        OperationRateMeter.Rates rates = rateMeter.all();
+        int hopeless = waits.lines().stream()
+                .filter(line -> line.level().equals(WaitDiagnosis.BAD))
+                .mapToInt(BlockedRequestSummary::count)
+                .sum();
+        return new SpaceOverview.Figures(
+                classes.stream().mapToLong(SpaceOverview.ClassFigures::entries).sum(),
+                classes.stream().mapToLong(SpaceOverview.ClassFigures::bytes).sum(),
+                rates.written(),
+                rates.taken(),
+                rates.read(),
+                rateMeter.untilMillis(),
+                figures.heapUsed(),
+                figures.heapMost(),
+                figures.diskFree(),
+                figures.diskSize(),
+                figures.clients(),
+                figures.waits(),
+                hopeless,
+                Math.min(waits.doubtful(), figures.waits()),
+                figures.transactions(),
+                figures.locks());
+    }
+
+    /**
+     * Returns a session with the space, opening it on first use.
+     *
+     * @throws IOException if the space cannot be reached
+     */
+    public SpaceClient space() throws IOException {
+        SpaceClient open = client;
+        if (open != null && !open.isClosed()) {
+            return open;
+        }
+        synchronized (this) {
+            if (client == null || client.isClosed()) {
+                client = spaceDirectory.connect(name);
+            }
+            return client;
+        }
+    }
+
+    /** Explains why a request is blocked, or reports that it no longer is. */
+    public CompletableFuture<WaitDiagnosis> diagnose(long request) throws IOException {
+        SpaceClient space = space();
+        return space.onlooker()
+                .look(new Question.Explain(request), Answer.class)
+                .thenCompose(answer -> answer instanceof Answer.Explanation explanation
+                        ? verdict(space, explanation, "")
+                        : CompletableFuture.completedFuture(new WaitDiagnosis(
+                                WaitDiagnosis.OK,
+                                "The request is no longer waiting.",
+                                "It was served or timed out, or its client has disconnected.",
+                                "",
+                                "",
+                                List.of(),
+                                List.of(),
+                                List.of())));
+    }
+
+    /** Explains why a take or read with the given filter would block. */
+    public CompletableFuture<WaitDiagnosis> diagnose(Filter filter, boolean takes) throws IOException {
+        SpaceClient space = space();
+        return space.onlooker()
+                .look(new Question.Foresee(filter, takes), Answer.Explanation.class)
+                .thenCompose(explanation -> verdict(space, explanation, filter.className()));
+    }
+
+    /** Turns the space's analysis of a request into a diagnosis. */
+    CompletableFuture<WaitDiagnosis> verdict(SpaceClient space, Answer.Explanation explanation, String className) {
+        return space.onlooker().typesOf(WaitExplainer.typesIn(explanation)).thenCompose(types -> {
+            long now = nowMillis();
+            var explainer = new WaitExplainer(explanation, className, types, this::clientName, now);
+            return tasks.refine(space, explanation, types, explainer);
+        });
+    }
+
+    /** An asynchronous query that may fail before it is sent. */
+    @FunctionalInterface
+    public interface AsyncQuery<T> {
+        /** Sends the query. */
+        CompletableFuture<T> ask() throws IOException;
+    }
+
+    /** Starts a query and converts an {@link IOException} into a failed future, for use in a chain of futures. */
+    public static <T> CompletableFuture<T> startQuery(AsyncQuery<T> query) {
+        try {
+            return query.ask();
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Waits briefly for the given futures. Failures and timeouts are ignored. */
+    static void awaitAll(Collection<CompletableFuture<Void>> looks) throws InterruptedException {
+        try {
+            CompletableFuture.allOf(looks.toArray(CompletableFuture[]::new))
+                    .get(SHORT_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            return; // retried at the next poll
+        }
+    }
+
+    static <T> T get(CompletableFuture<T> future) throws InterruptedException, ExecutionException, TimeoutException {
+        return future.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void close() {
+        SpaceClient open = client;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

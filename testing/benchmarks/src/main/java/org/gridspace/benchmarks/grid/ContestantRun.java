@@ -1,0 +1,221 @@
+package org.gridspace.benchmarks.grid;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.gridspace.benchmarks.order.MeasuredQuantity;
+import org.gridspace.benchmarks.peer.PeerName;
+import org.gridspace.benchmarks.process.ChildProcess;
+import org.gridspace.benchmarks.program.TaskWorkloads;
+import org.gridspace.benchmarks.report.BenchmarkResults;
+import org.gridspace.benchmarks.report.MedianAndRange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the task benchmarks once for one of the compared systems. If a benchmark fails, this class records the reason
+ * and continues. Confined to one thread.
+ */
+final class ContestantRun {
+    private static final String PROGRAM = "program";
+    private static final String VALUES = "values";
+    private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(8);
+    private static final int PROBE_ROUND_TRIPS = 5;
+
+    private final PeerName name;
+    private final Contestant contestant;
+    private final double percent;
+    private final BenchmarkResults results;
+    private final Consumer<String> progress;
+
+    /** The running program, or null before the first row and after a failure. */
+    private @Nullable ChildProcess program;
+
+    private boolean isWarm;
+
+    ContestantRun(
+            PeerName name, Contestant contestant, double percent, BenchmarkResults results, Consumer<String> progress) {
+        this.name = name;
+        this.contestant = contestant;
+        this.percent = percent;
+        this.results = results;
+        this.progress = line -> progress.accept(name.text() + ": " + line);
+    }
+
+    /** Measures the rows on one new grid. */
+    void run(List<TaskRow> rows) throws InterruptedException {
+        List<TaskRow> left = new ArrayList<>(rows);
+        if (contestant.hasStandalone() && left.remove(TaskRow.START)) {
+            measureStandaloneStart();
+        }
+        if (left.isEmpty()) {
+            return;
+        }
+        progress.accept("starting the grid");
+        try (var session = new Session()) {
+            long start = System.nanoTime();
+            String address = contestant.startGrid(session);
+            if (!address.isEmpty() && left.get(0).compareTo(TaskRow.FIRST_TASKS) <= 0) {
+                // The cold rows measure a new program on a grid that has already served another one.
+                timeFirstResult(session, contestant.program(session, address));
+                if (left.remove(TaskRow.START)) {
+                    record(TaskRow.START, secondsSince(start));
+                }
+                session.stop(PROGRAM);
+            }
+            while (!left.isEmpty()) {
+                measureOrRecordFailure(left.remove(0), session, address);
+            }
+        } catch (IOException e) {
+            progress.accept(String.valueOf(e.getMessage()));
+            left.forEach(row -> results.unavailable(row.text(), name, String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** The first start is not recorded, because it fills the file cache and creates class archives. */
+    private void measureStandaloneStart() throws InterruptedException {
+        try (var session = new Session()) {
+            timeFirstResult(session, contestant.standalone(session));
+            session.stop(PROGRAM);
+            record(TaskRow.START, timeFirstResult(session, contestant.standalone(session)));
+        } catch (IOException e) {
+            recordFailure(TaskRow.START, e);
+        }
+    }
+
+    private void measureOrRecordFailure(TaskRow row, Session session, String address) throws InterruptedException {
+        try {
+            measure(row, session, address);
+        } catch (IOException e) {
+            recordFailure(row, e);
+            session.stop(PROGRAM);
+            program = null;
+        }
+    }
+
+    private void measure(TaskRow row, Session session, String address) throws IOException, InterruptedException {
+        ChildProcess running = program;
+        if (running == null) {
+            Command command = contestant.program(session, address);
+            session.awaitIdle();
+            long start = System.nanoTime();
+            running = session.start(PROGRAM, command);
+            running.awaitReady(Session.START_TIMEOUT);
+            program = running;
+            isWarm = false;
+            if (row == TaskRow.NEW_PROGRAM) {
+                record(row, secondsSince(start));
+                return;
+            }
+        }
+        if (row == TaskRow.DELAY) {
+            requireDelay(running);
+        }
+        if (!isWarm && (row.isWarm() || row == TaskRow.DELAY)) {
+            request(running, "warm-up", TaskRow.TRIVIAL.count(percent));
+            isWarm = true;
+        }
+        if (isWarm) {
+            session.awaitIdle();
+        }
+        if (row == TaskRow.STREAM) {
+            measureStream(running, session);
+        } else {
+            record(row, request(running, row.text(), row.count(percent)));
+            isWarm |= row == TaskRow.TRIVIAL;
+        }
+    }
+
+    /** Checks that no connection bypasses the proxy. A round trip must cross it four times, via the space. */
+    private static void requireDelay(ChildProcess program) throws IOException, InterruptedException {
+        double millis = request(program, TaskRow.ROUND_TRIP.text(), PROBE_ROUND_TRIPS)[0] / 1_000;
+        if (millis < 4 * GridspaceContestant.DELAY.toMillis()) {
+            throw new IOException("a task took only " + Math.round(millis) + " ms, so it bypassed the delaying proxy");
+        }
+    }
+
+    private void measureStream(ChildProcess running, Session session) throws IOException, InterruptedException {
+        String row = TaskRow.STREAM.text();
+        running.send(row + " " + TaskRow.STREAM.count(percent));
+        List<Double> rates = new ArrayList<>();
+        Map<String, Double> halfway = Map.of();
+        for (double[] reply = reply(running); reply.length > 0; reply = reply(running)) {
+            rates.add(reply[0]);
+            progress.accept(String.format(Locale.ROOT, "%s, part %d: %.0f task/s", row, rates.size(), reply[0]));
+            if (rates.size() == TaskWorkloads.STREAM_INTERVALS / 2) {
+                halfway = session.peakMemory();
+            }
+        }
+        record(TaskRow.STREAM, steadiness(rates));
+        for (int i = 0; i < rates.size(); i++) {
+            results.add(row + ", part " + (i + 1), name, Map.of(MeasuredQuantity.TASKS, rates.get(i)));
+        }
+        for (Map.Entry<String, Double> peak : session.peakMemory().entrySet()) {
+            results.add(
+                    row + ", " + peak.getKey(),
+                    name,
+                    Map.of(
+                            MeasuredQuantity.PEAK_HALFWAY,
+                            halfway.getOrDefault(peak.getKey(), Double.NaN),
+                            MeasuredQuantity.PEAK,
+                            peak.getValue()));
+        }
+    }
+
+    /** Returns the lowest rate in percent of the median. Ignores the first rate, which includes the warm-up. */
+    static double steadiness(List<Double> rates) {
+        MedianAndRange warm = MedianAndRange.of(rates.subList(1, rates.size()));
+        return 100 * warm.low() / warm.median();
+    }
+
+    private static double timeFirstResult(Session session, Command command) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        session.start(PROGRAM, command).awaitReady(Session.START_TIMEOUT);
+        return secondsSince(start);
+    }
+
+    private static double[] request(ChildProcess program, String workload, int count)
+            throws IOException, InterruptedException {
+        program.send(workload + " " + count);
+        return reply(program);
+    }
+
+    private static double[] reply(ChildProcess program) throws IOException, InterruptedException {
+        String reply = program.answer(REPLY_TIMEOUT);
+        if (!reply.startsWith(VALUES)) {
+            throw new IOException(reply);
+        }
+        return Stream.of(reply.split(" "))
+                .skip(1)
+                .mapToDouble(Double::parseDouble)
+                .toArray();
+    }
+
+    private void record(TaskRow row, double... values) {
+        Map<MeasuredQuantity, Double> figures = new EnumMap<>(MeasuredQuantity.class);
+        for (int i = 0; i < values.length; i++) {
+            figures.put(row.quantities().get(i), values[i]);
+        }
+        results.add(row.text(), name, figures);
+        progress.accept(String.format(
+                Locale.ROOT,
+                "%s: %.2f %s",
+                row.text(),
+                values[0],
+                row.quantities().get(0).text()));
+    }
+
+    private void recordFailure(TaskRow row, IOException cause) {
+        results.unavailable(row.text(), name, String.valueOf(cause.getMessage()));
+        progress.accept(row.text() + ": " + cause.getMessage());
+    }
+
+    private static double secondsSince(long startNanos) {
+        return (System.nanoTime() - startNanos) / 1e9;
+    }
+}

@@ -1,0 +1,150 @@
+package org.gridspace.benchmarks.grid;
+
+import static org.gridspace.benchmarks.order.MeasuredQuantity.BUSY;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.GAP;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.OF_PARALLEL_STREAM;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.OF_THREAD_POOL;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.P50;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.P99;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.SECONDS;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.STEADINESS;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.TASKS;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.gridspace.benchmarks.order.MeasuredQuantity;
+import org.gridspace.benchmarks.peer.PeerName;
+import org.gridspace.benchmarks.report.Metric;
+import org.gridspace.benchmarks.report.PerformanceTarget;
+
+/**
+ * The task benchmarks, in the order in which they run. The name of each benchmark also selects the workload that the
+ * task-submitting program runs.
+ */
+public enum TaskRow {
+    /** Starts a grid and runs one task. */
+    START("start", "Grid.local(2), from process start to the first result", 1, SECONDS),
+    /** Connects to a grid that has already served another program, and runs one task. */
+    NEW_PROGRAM("new-program", "a new program on a running grid, from process start to the first result", 1, SECONDS),
+    /** Runs trivial tasks before the JIT compilers have warmed up. */
+    FIRST_TASKS("first-tasks", "the first 20,000 trivial tasks of a new program", 20_000, TASKS),
+    /** Runs bursts of trivial tasks and reports the best. */
+    TRIVIAL("trivial", "trivial tasks sent with submit, after warm-up", 20_000, TASKS),
+    /** Runs one trivial task at a time. */
+    ROUND_TRIP("round-trip", "one trivial task at a time, from submit to get", 5_000, P50, P99),
+    /** Runs short CPU-bound tasks. */
+    ONE_MILLI("1ms", "2,000 tasks of 1 ms, compared with a thread pool", 2_000, OF_THREAD_POOL),
+    /** Runs longer CPU-bound tasks. */
+    TEN_MILLIS("10ms", "400 tasks of 10 ms, compared with a thread pool", 400, OF_THREAD_POOL),
+    /** Runs quick tasks with one long task among them, and reports the time until all quick tasks have finished. */
+    STRAGGLER(
+            "straggler", "1,000 trivial tasks beside one task of 1 s: time until all trivial tasks finish", 1_000, GAP),
+    /** Maps and reduces many small elements. */
+    MAP(
+            "map",
+            "map and reduce over 100 million elements of 1 µs, compared with a parallel stream",
+            100_000_000,
+            OF_PARALLEL_STREAM,
+            SECONDS),
+    /** Passes each result to the next task through the program. */
+    CHAIN("chain", "a chain of 200 tasks that pass on 1 MB", 200, SECONDS),
+    /** Distributes a large value explicitly. */
+    BROADCAST("broadcast", "200 tasks that read the same 20 MB from a broadcast", 200, SECONDS),
+    /** Returns large values. */
+    RESULTS("results", "100 tasks that each return 8 MB", 100, SECONDS),
+    /** Captures a large value in every task. */
+    CAPTURED("captured", "200 tasks that capture the same 20 MB", 200, SECONDS),
+    /** Runs a long stream of trivial tasks on a new grid. */
+    STREAM("stream", "10 million tasks by submitAll: rate over time and peak memory", 10_000_000, STEADINESS),
+    /** Runs short tasks on a secured grid whose space is far away. */
+    DELAY("delay", "10,000 tasks of 1 ms with TLS and 20 ms of delay in each direction", 10_000, BUSY, TASKS);
+
+    /** The name that selects all task rows. */
+    public static final String ALL = "grid";
+
+    private static final int MIN_COUNT = 4;
+    private static final int MIN_STREAM_COUNT = 100;
+    private static final double MAX_START_RATIO = 1.3;
+
+    private final String text;
+    private final String title;
+    private final int fullCount;
+
+    @SuppressWarnings("ImmutableEnumChecker") // the list is immutable
+    private final List<MeasuredQuantity> quantities;
+
+    TaskRow(String text, String title, int fullCount, MeasuredQuantity... quantities) {
+        this.text = text;
+        this.title = title;
+        this.fullCount = fullCount;
+        this.quantities = List.of(quantities);
+    }
+
+    /** Returns the task rows among the given row names. An empty list selects all rows. */
+    public static List<TaskRow> selectedBy(List<String> names) {
+        return Stream.of(values())
+                .filter(row -> names.isEmpty() || names.contains(ALL) || names.contains(row.text))
+                .toList();
+    }
+
+    /** Returns the name that selects this row on the command line. */
+    public String text() {
+        return text;
+    }
+
+    /** Returns a one-line description for the help text. */
+    public String title() {
+        return title;
+    }
+
+    /** Returns the number of tasks or elements at the given percentage of the full size. */
+    int count(double percent) {
+        return Math.max(this == STREAM ? MIN_STREAM_COUNT : MIN_COUNT, (int) Math.round(fullCount * percent / 100));
+    }
+
+    /** Returns the quantities that the program replies with. Targets refer to the first. */
+    List<MeasuredQuantity> quantities() {
+        return quantities;
+    }
+
+    /** Returns whether the row measures a grid whose JIT compilers have warmed up. */
+    boolean isWarm() {
+        return compareTo(TRIVIAL) > 0 && compareTo(STREAM) < 0;
+    }
+
+    /** Returns whether the row is measured for a system. */
+    boolean appliesTo(PeerName system) {
+        return switch (this) {
+            case START -> system != PeerName.LOCAL; // the column of Gridspace shows Grid.local
+            case NEW_PROGRAM -> system != PeerName.LOCAL && system != PeerName.THREADS;
+            case MAP, STRAGGLER -> system == PeerName.GRIDSPACE || system == PeerName.LOCAL;
+            case STREAM, DELAY -> system == PeerName.GRIDSPACE;
+            case FIRST_TASKS, TRIVIAL, ROUND_TRIP, ONE_MILLI, TEN_MILLIS, CHAIN, BROADCAST, RESULTS, CAPTURED -> true;
+        };
+    }
+
+    /** Returns the performance targets, which are defined for the full size. */
+    public List<PerformanceTarget> targets() {
+        var metric = new Metric(text, quantities.get(0));
+        return switch (this) {
+            case START -> List.of(PerformanceTarget.atMostTimes(metric, MAX_START_RATIO, PeerName.DASK));
+            case NEW_PROGRAM -> List.of(PerformanceTarget.atMostTimes(metric, MAX_START_RATIO, PeerName.RAY));
+            case FIRST_TASKS ->
+                List.of(PerformanceTarget.timesBestOf(
+                        metric, 3, List.of(PeerName.HAZELCAST, PeerName.IGNITE, PeerName.DASK, PeerName.RAY)));
+            case TRIVIAL ->
+                List.of(
+                        PerformanceTarget.times(metric, 3, PeerName.IGNITE),
+                        PerformanceTarget.times(metric, 5, PeerName.HAZELCAST));
+            case ROUND_TRIP -> List.of();
+            case ONE_MILLI, MAP -> List.of(PerformanceTarget.atLeast(metric, 85));
+            case TEN_MILLIS -> List.of(PerformanceTarget.atLeast(metric, 95));
+            case CHAIN, BROADCAST, RESULTS, CAPTURED ->
+                List.of(PerformanceTarget.timesBestOf(
+                        metric, 1, List.of(PeerName.HAZELCAST, PeerName.IGNITE, PeerName.DASK)));
+            case STRAGGLER -> List.of(PerformanceTarget.atMost(metric, 250));
+            case STREAM -> List.of(PerformanceTarget.atLeast(metric, 75));
+            case DELAY -> List.of(PerformanceTarget.atLeast(metric, 80));
+        };
+    }
+}

@@ -1,0 +1,58 @@
+package org.gridspace.benchmarks.program;
+
+import java.util.concurrent.Future;
+import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridFuture;
+import org.gridspace.task.GridCallable;
+
+/** Runs the benchmark's tasks as one job on a Gridspace grid. */
+public final class GridspaceSystem implements TaskSystem {
+    private final Grid grid;
+    private final GridExecutor pool;
+
+    private GridspaceSystem(Grid grid) {
+        this.grid = grid;
+        pool = grid.executor("bench");
+    }
+
+    /** Runs a {@link TaskProgram} on the grid whose address is the argument, or without one on a local grid. */
+    public static void main(String[] args) throws Exception {
+        TaskProgram.run(new GridspaceSystem(args.length == 0 ? Grid.local(2) : Grid.connect(args[0])));
+    }
+
+    @Override
+    public <T> Future<T> submit(Task<T> task) {
+        return pool.submit(task);
+    }
+
+    @Override
+    public IntFunction<Task<Double>> broadcast(double[] data) {
+        Supplier<double[]> shared = pool.broadcast(data);
+        return slice -> () -> Kernels.sliceSum(shared.get(), slice);
+    }
+
+    @Override
+    public long mapAndReduce(int count, int seeds, int iterations) {
+        return pool.map(LongStream.range(0, count).boxed(), n -> Kernels.spin(n % seeds, iterations))
+                .reduce(0L, Long::sum);
+    }
+
+    @Override
+    public void streamSquares(int count, LongConsumer results) {
+        Stream<GridCallable<Long>> tasks = LongStream.range(0, count).mapToObj(n -> () -> n * n);
+        try (Stream<GridFuture<Long>> done = pool.submitAll(tasks)) {
+            done.forEach(future -> results.accept(future.join()));
+        }
+    }
+
+    @Override
+    public void close() {
+        grid.close();
+    }
+}

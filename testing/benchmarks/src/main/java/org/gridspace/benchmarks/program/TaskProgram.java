@@ -1,0 +1,69 @@
+package org.gridspace.benchmarks.program;
+
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/**
+ * The benchmark program that submits tasks. It runs workloads on a {@link TaskSystem} at the request of the benchmark
+ * process.
+ *
+ * <p>The program prints {@code @ready} after its first result. It then reads lines of the form {@code WORKLOAD COUNT},
+ * and answers each with {@code @values} and the measured numbers. A workload may print {@code @values} several times. After a
+ * failure, the program prints {@code @failed} and the reason. It exits when standard input is closed, even in the middle
+ * of a workload.
+ */
+public final class TaskProgram {
+    private static final String END = "";
+    private static final long EXIT_MILLIS = 4_000;
+
+    private TaskProgram() {}
+
+    /** Serves requests until standard input is closed, then closes the system and exits. */
+    public static void run(TaskSystem system) throws Exception {
+        PrintStream out = System.out;
+        BlockingQueue<String> requests = new LinkedBlockingQueue<>();
+        Thread main = Thread.currentThread();
+        var reader = new Thread(() -> read(requests, main, out), "gridspace-requests");
+        reader.setDaemon(true);
+        reader.start();
+        try (system) {
+            long seven = 7;
+            TaskWorkloads.check(system.submit(() -> seven * seven).get() == 49, 0);
+            out.println("@ready");
+            var workloads = new TaskWorkloads(system, values -> reply(values, out));
+            for (String request = requests.take(); !request.equals(END); request = requests.take()) {
+                int space = request.indexOf(' ');
+                workloads.run(request.substring(0, space), Integer.parseInt(request.substring(space + 1)));
+            }
+        } catch (Exception | LinkageError | OutOfMemoryError e) {
+            out.println("@failed " + e.toString().replaceAll("\\s+", " "));
+        }
+        System.exit(0);
+    }
+
+    private static void reply(double[] values, PrintStream out) {
+        var line = new StringBuilder("@values");
+        for (double value : values) {
+            line.append(' ').append(value);
+        }
+        out.println(line);
+    }
+
+    private static void read(BlockingQueue<String> requests, Thread main, PrintStream out) {
+        try {
+            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                    .lines()
+                    .forEach(requests::add);
+            requests.add(END);
+            main.join(EXIT_MILLIS);
+        } catch (InterruptedException e) {
+            out.println("interrupted while waiting for the program to exit");
+        } finally {
+            Runtime.getRuntime().halt(0);
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package org.gridspace.benchmarks.program;
+
+import java.io.Serializable;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
+
+/**
+ * The interface through which the benchmark program submits tasks to a system with two workers. Confined to one thread.
+ */
+public interface TaskSystem extends AutoCloseable {
+    /** A task that every system can send to its workers. */
+    interface Task<T> extends Callable<T>, Serializable {}
+
+    /** Starts a task. */
+    <T> Future<T> submit(Task<T> task);
+
+    /**
+     * Distributes the data in the way that the system's manual recommends.
+     *
+     * @return a factory for the task that computes {@link Kernels#sliceSum} for a given slice
+     */
+    IntFunction<Task<Double>> broadcast(double[] data);
+
+    /** Returns the sum of {@code Kernels.spin(n % seeds, iterations)} for all {@code n} below {@code count}. */
+    default long mapAndReduce(int count, int seeds, int iterations) {
+        throw new UnsupportedOperationException("this system cannot map");
+    }
+
+    /** Squares each number below {@code count} in a task of its own, and delivers the results in any order. */
+    default void streamSquares(int count, LongConsumer results) {
+        throw new UnsupportedOperationException("this system cannot submit a stream of tasks");
+    }
+
+    @Override
+    void close();
+}

@@ -1,0 +1,300 @@
+package org.gridspace.benchmarks.program;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.LongStream;
+import org.gridspace.benchmarks.program.TaskSystem.Task;
+
+/**
+ * Runs the workloads of the task benchmarks and checks every result. Measures the time from the first submission to the
+ * last result. Confined to one thread.
+ */
+public final class TaskWorkloads {
+    /** The number of equal parts of the stream workload, each of which reports its own rate. */
+    public static final int STREAM_INTERVALS = 10;
+
+    private static final int WORKERS = 2;
+    private static final int SEEDS = 16;
+    private static final int MAX_BURSTS = 10;
+    private static final double BURST_SECONDS = 10;
+    private static final double ROUND_TRIP_SECONDS = 5;
+    private static final int WARM_UP_ROUNDS = 3;
+    private static final long STRAGGLER_NANOS_PER_TASK = 1_000_000;
+    private static final int WARM_UP_SHARE = 20;
+    private static final int RESULT_LENGTH = 1_000_000;
+    private static final int LINK_LENGTH = 125_000;
+
+    /** Limits the unread tasks that capture 20 MB, because some clients would buffer all of them and run out of heap. */
+    private static final int LARGE_TASKS_IN_FLIGHT = 8;
+
+    private final TaskSystem system;
+    private final Consumer<double[]> replies;
+
+    TaskWorkloads(TaskSystem system, Consumer<double[]> replies) {
+        this.system = system;
+        this.replies = replies;
+    }
+
+    /**
+     * Runs a workload with {@code count} tasks or elements, and replies with the measured values.
+     *
+     * @throws IllegalStateException if a result is wrong
+     */
+    void run(String workload, int count) throws InterruptedException, ExecutionException {
+        switch (workload) {
+            case "first-tasks" -> reply(burst(count));
+            case "trivial", "warm-up" -> reply(bestBurst(count));
+            case "round-trip" -> roundTrips(count);
+            case "1ms" -> compute(count, iterationsPerMilli());
+            case "10ms" -> compute(count, 10 * iterationsPerMilli());
+            case "straggler" -> straggler(count);
+            case "map" -> map(count);
+            case "captured" -> largeInput(count, false);
+            case "broadcast" -> largeInput(count, true);
+            case "results" -> largeResults(count);
+            case "chain" -> chain(count);
+            case "stream" -> stream(count);
+            case "delay" -> busy(count);
+            default -> throw new IllegalArgumentException("unknown workload " + workload);
+        }
+    }
+
+    /** Submits trivial tasks, then reads their results, and returns the tasks per second. */
+    private double burst(int count) throws InterruptedException, ExecutionException {
+        return count
+                / time(system, count, count, n -> () -> (long) n * n, (value, n) -> check(value == (long) n * n, n));
+    }
+
+    private double bestBurst(int count) throws InterruptedException, ExecutionException {
+        double best = 0;
+        long start = System.nanoTime();
+        for (int i = 0; i < MAX_BURSTS && secondsSince(start) < BURST_SECONDS; i++) {
+            best = Math.max(best, burst(count));
+        }
+        return best;
+    }
+
+    /**
+     * Replies with the median and the 99th percentile in microseconds. Bursts of tasks do not warm up the code for
+     * single tasks in a system that batches them, so unmeasured rounds come first.
+     */
+    private void roundTrips(int count) throws InterruptedException, ExecutionException {
+        for (int i = 0; i < WARM_UP_ROUNDS; i++) {
+            timeRoundTrips(count);
+        }
+        reply(timeRoundTrips(count));
+    }
+
+    private double[] timeRoundTrips(int count) throws InterruptedException, ExecutionException {
+        double[] micros = new double[count];
+        int done = 0;
+        for (long start = System.nanoTime(); done < count && secondsSince(start) < ROUND_TRIP_SECONDS; done++) {
+            long n = done;
+            long before = System.nanoTime();
+            check(system.submit(() -> n * n).get() == n * n, n);
+            micros[done] = 1e6 * secondsSince(before);
+        }
+        Arrays.sort(micros, 0, done);
+        return new double[] {micros[done / 2], micros[done * 99 / 100]};
+    }
+
+    /** Replies with the longest time in milliseconds until all quick tasks were done, over positions of the long task. */
+    private void straggler(int count) throws InterruptedException, ExecutionException {
+        long blockedNanos = count * STRAGGLER_NANOS_PER_TASK;
+        double worstSeconds = 0;
+        for (int position : new int[] {0, count / 10, count / 2, count - count / 10 - 1}) {
+            List<Future<Long>> quick = new ArrayList<>();
+            List<Future<Long>> slow = new ArrayList<>();
+            long start = System.nanoTime();
+            for (int i = 0; i < count; i++) {
+                long n = i;
+                if (i == position) {
+                    slow.add(system.submit(() -> Kernels.block(blockedNanos)));
+                }
+                quick.add(system.submit(() -> n * n));
+            }
+            for (int n = 0; n < count; n++) {
+                check(quick.get(n).get() == (long) n * n, n);
+            }
+            worstSeconds = Math.max(worstSeconds, secondsSince(start));
+            check(slow.get(0).get() == blockedNanos, position);
+        }
+        reply(1e3 * worstSeconds);
+    }
+
+    /** Replies with the speed in percent of a thread pool that has just run the same tasks. */
+    private void compute(int count, int iterations) throws InterruptedException, ExecutionException {
+        double baseline;
+        try (var threads = new ThreadPoolSystem()) {
+            baseline = timeSpinning(threads, count, iterations);
+        }
+        reply(100 * baseline / timeSpinning(system, count, iterations));
+    }
+
+    private static double timeSpinning(TaskSystem on, int count, int iterations)
+            throws InterruptedException, ExecutionException {
+        long[] expected = expectedSpins(iterations);
+        IntFunction<Task<Long>> tasks = n -> () -> Kernels.spin(n % SEEDS, iterations);
+        ObjIntConsumer<Long> results = (value, n) -> check(value == expected[n % SEEDS], n);
+        time(on, count / WARM_UP_SHARE, count, tasks, results);
+        return time(on, count, count, tasks, results);
+    }
+
+    /** Replies with the percentage of the time that the workers spent in tasks of 1 ms, and the tasks per second. */
+    private void busy(int count) throws InterruptedException, ExecutionException {
+        int iterations = iterationsPerMilli();
+        long[] expected = expectedSpins(iterations);
+        var busyNanos = new AtomicLong();
+        IntFunction<Task<long[]>> tasks = n -> () -> Kernels.timedSpin(n % SEEDS, iterations);
+        ObjIntConsumer<long[]> results = (value, n) -> {
+            check(value[0] == expected[n % SEEDS], n);
+            busyNanos.addAndGet(value[1]);
+        };
+        time(system, count / WARM_UP_SHARE, count, tasks, results);
+        busyNanos.set(0);
+        double seconds = time(system, count, count, tasks, results);
+        reply(100 * (busyNanos.get() / 1e9) / WORKERS / seconds, count / seconds);
+    }
+
+    /** Replies with the speed in percent of a parallel stream that has just done the same, and the seconds. */
+    private void map(int count) {
+        int iterations = Math.max(1, iterationsPerMilli() / 1_000);
+        double baseline;
+        try (var threads = new ThreadPoolSystem()) {
+            baseline = timeMapping(threads, count, iterations);
+        }
+        double seconds = timeMapping(system, count, iterations);
+        reply(100 * baseline / seconds, seconds);
+    }
+
+    private static double timeMapping(TaskSystem on, int count, int iterations) {
+        long start = System.nanoTime();
+        long sum = on.mapAndReduce(count, SEEDS, iterations);
+        double seconds = secondsSince(start);
+        long[] values = expectedSpins(iterations);
+        if (sum
+                != count / SEEDS * Arrays.stream(values).sum()
+                        + Arrays.stream(values, 0, count % SEEDS).sum()) {
+            throw new IllegalStateException("WRONG RESULT of the reduction");
+        }
+        return seconds;
+    }
+
+    private void largeInput(int count, boolean isBroadcast) throws InterruptedException, ExecutionException {
+        // New values in each run, so that no cache has them.
+        double[] data = new SplittableRandom()
+                .doubles((long) Kernels.SLICES * Kernels.SLICE_LENGTH)
+                .toArray();
+        ObjIntConsumer<Double> results = (value, n) -> check(value == Kernels.sliceSum(data, n), n);
+        long start = System.nanoTime();
+        if (isBroadcast) {
+            time(system, count, count, system.broadcast(data), results);
+        } else {
+            time(system, count, LARGE_TASKS_IN_FLIGHT, n -> () -> Kernels.sliceSum(data, n), results);
+        }
+        reply(secondsSince(start));
+    }
+
+    /** No two results have a value in common, so a system cannot save work by comparing their content. */
+    private void largeResults(int count) throws InterruptedException, ExecutionException {
+        reply(time(
+                system,
+                count,
+                count,
+                n -> () -> Kernels.ramp((long) n * RESULT_LENGTH, RESULT_LENGTH),
+                (values, n) -> check(Kernels.isRamp(values, (long) n * RESULT_LENGTH, RESULT_LENGTH), n)));
+    }
+
+    private void chain(int count) throws InterruptedException, ExecutionException {
+        double[] link = Kernels.ramp(0, LINK_LENGTH);
+        long start = System.nanoTime();
+        for (int n = 0; n < count; n++) {
+            double[] previous = link;
+            link = system.submit(() -> Kernels.plusOne(previous)).get();
+            check(Kernels.isRamp(link, n + 1L, LINK_LENGTH), n);
+        }
+        reply(secondsSince(start));
+    }
+
+    /** Replies with the tasks per second after each interval, and without a value when all results are checked. */
+    private void stream(int count) {
+        int interval = count / STREAM_INTERVALS;
+        int total = interval * STREAM_INTERVALS;
+        var seen = new BitSet(total);
+        var done = new AtomicInteger();
+        var start = new AtomicLong(System.nanoTime());
+        system.streamSquares(total, square -> {
+            int n = (int) Math.sqrt((double) square);
+            check(n < total && (long) n * n == square && !seen.get(n), n);
+            seen.set(n);
+            if (done.incrementAndGet() % interval == 0) {
+                reply(interval / secondsSince(start.getAndSet(System.nanoTime())));
+            }
+        });
+        check(done.get() == total, seen.nextClearBit(0));
+        reply();
+    }
+
+    /** Runs tasks with at most {@code window} unread results, and returns the elapsed seconds. */
+    private static <T> double time(
+            TaskSystem on, int count, int window, IntFunction<Task<T>> tasks, ObjIntConsumer<T> results)
+            throws InterruptedException, ExecutionException {
+        Deque<Future<T>> unread = new ArrayDeque<>();
+        long start = System.nanoTime();
+        int submitted = 0;
+        for (int read = 0; read < count; read++) {
+            while (submitted < count && unread.size() < window) {
+                unread.add(on.submit(tasks.apply(submitted++)));
+            }
+            results.accept(unread.remove().get(), read);
+        }
+        return secondsSince(start);
+    }
+
+    /** Calibrates {@link Kernels#spin}, so that tasks take the same time on every machine. */
+    private static int iterationsPerMilli() {
+        ThreadMXBean clock = ManagementFactory.getThreadMXBean();
+        int trial = 500_000;
+        long bestNanos = Long.MAX_VALUE;
+        for (int seed = 0; seed < 50; seed++) {
+            long before = clock.getCurrentThreadCpuTime();
+            check(Kernels.spin(seed, trial) != 0, seed);
+            bestNanos = Math.min(bestNanos, clock.getCurrentThreadCpuTime() - before);
+        }
+        return (int) (trial * 1e6 / bestNanos);
+    }
+
+    private static long[] expectedSpins(int iterations) {
+        return LongStream.range(0, SEEDS)
+                .map(seed -> Kernels.spin(seed, iterations))
+                .toArray();
+    }
+
+    private void reply(double... values) {
+        replies.accept(values);
+    }
+
+    private static double secondsSince(long startNanos) {
+        return (System.nanoTime() - startNanos) / 1e9;
+    }
+
+    static void check(boolean isRight, long task) {
+        if (!isRight) {
+            throw new IllegalStateException("WRONG RESULT of task " + task);
+        }
+    }
+}

@@ -1,0 +1,239 @@
+"""Runs the task rows on Dask or Ray, with the protocol of TaskProgram.java and the workloads of TaskWorkloads.java.
+
+The first argument is dask or ray. The second is the address of a grid, "own" to start a grid for this program, or
+"serve" to start a grid for other programs.
+"""
+import os
+import queue
+import sys
+import threading
+import time
+
+WORKERS = 2
+SEEDS = 16
+SLICES = 200
+SLICE_LENGTH = 12_500
+RESULT_LENGTH = 1_000_000
+LINK_LENGTH = 125_000
+MAX_BURSTS = 10
+BURST_SECONDS = 10
+ROUND_TRIP_SECONDS = 5
+WARM_UP_SHARE = 20
+EXIT_SECONDS = 4
+
+
+def square(n):
+    return n * n
+
+
+def spin(n, iterations):
+    x = n % SEEDS + 1
+    for _ in range(iterations):
+        x = x * 48271 % 2147483647
+    return x
+
+
+def slice_sum(n, data):
+    return float(data[n * SLICE_LENGTH:(n + 1) * SLICE_LENGTH].sum())
+
+
+def ramp(n, length=RESULT_LENGTH):
+    import numpy
+    return numpy.arange(n * length, (n + 1) * length, dtype=float)
+
+
+def plus_one(values):
+    return values + 1
+
+
+def import_numpy(_):
+    ramp(0, 1)
+    time.sleep(0.05)  # so that both workers get one of these tasks
+
+
+class Dask:
+    def __init__(self, address):
+        from distributed import Client, LocalCluster
+        self.cluster = None if address else LocalCluster(
+            n_workers=WORKERS, threads_per_worker=1, host="127.0.0.1", dashboard_address=None,
+            scheduler_kwargs={"dashboard": False, "dashboard_address": "127.0.0.1:0"})
+        self.client = Client(address or self.cluster)
+        self.address = self.client.scheduler.address
+
+    def call(self, function, argument):
+        return self.client.submit(function, argument, pure=False).result()
+
+    def map(self, function, count, **arguments):
+        return self.client.gather(self.client.map(function, range(count), pure=False, **arguments))
+
+    def broadcast(self, data):
+        return self.client.scatter(data, broadcast=True)
+
+    def close(self):
+        self.client.close()
+        if self.cluster:
+            self.cluster.close()
+
+
+class Ray:
+    def __init__(self, address):
+        import ray
+        self.ray = ray
+        self.remotes = {}
+        if address:
+            context = ray.init(address, _node_ip_address="127.0.0.1")
+        else:
+            # Unless the number of TPUs is given, Ray may ask a cloud's metadata server about them.
+            context = ray.init("local", num_cpus=WORKERS, num_gpus=0, resources={"TPU": 0}, include_dashboard=False,
+                               object_store_memory=2 << 30, _node_ip_address="127.0.0.1")
+        self.address = context.address_info["gcs_address"]
+
+    def remote(self, function):
+        if function not in self.remotes:
+            self.remotes[function] = self.ray.remote(function)
+        return self.remotes[function]
+
+    def call(self, function, argument):
+        return self.ray.get(self.remote(function).remote(argument))
+
+    def map(self, function, count, **arguments):
+        remote = self.remote(function)
+        return self.ray.get([remote.remote(n, **arguments) for n in range(count)])
+
+    def broadcast(self, data):
+        return self.ray.put(data)
+
+    def close(self):
+        self.ray.shutdown()
+
+
+def check(is_right):
+    if not is_right:
+        raise ValueError("WRONG RESULT")
+
+
+def seconds_since(start):
+    return time.monotonic() - start
+
+
+def burst(grid, count):
+    start = time.monotonic()
+    check(grid.map(square, count) == [n * n for n in range(count)])
+    return [count / seconds_since(start)]
+
+
+def best_burst(grid, count):
+    start, rates = time.monotonic(), []
+    while len(rates) < MAX_BURSTS and seconds_since(start) < BURST_SECONDS:
+        rates += burst(grid, count)
+    return [max(rates)]
+
+
+def round_trips(grid, count):
+    start, micros = time.monotonic(), []
+    while len(micros) < count and seconds_since(start) < ROUND_TRIP_SECONDS:
+        n, before = len(micros), time.monotonic()
+        check(grid.call(square, n) == n * n)
+        micros.append(1e6 * seconds_since(before))
+    micros.sort()
+    return [micros[len(micros) // 2], micros[len(micros) * 99 // 100]]
+
+
+def cpu_seconds(iterations):
+    before = time.thread_time()
+    spin(0, iterations)
+    return time.thread_time() - before
+
+
+def compute(grid, count, millis):
+    """Python threads do not compute in parallel, so the baseline is half the CPU time of a plain loop."""
+    trial = 10_000
+    iterations = int(millis * trial * 1e-3 / min(cpu_seconds(trial) for _ in range(50)))
+    baseline = sorted(cpu_seconds(iterations) for _ in range(SEEDS))[SEEDS // 2] * count / WORKERS
+    values = [spin(seed, iterations) for seed in range(SEEDS)]
+    expected = [values[n % SEEDS] for n in range(count)]
+    check(grid.map(spin, count // WARM_UP_SHARE, iterations=iterations) == expected[:count // WARM_UP_SHARE])
+    start = time.monotonic()
+    check(grid.map(spin, count, iterations=iterations) == expected)
+    return [100 * baseline / seconds_since(start)]
+
+
+def load_numpy(grid):
+    """Imports NumPy in all processes before a measurement starts."""
+    import numpy
+    grid.map(import_numpy, 2 * WORKERS)
+    return numpy
+
+
+def large_input(grid, count, is_broadcast):
+    data = load_numpy(grid).random.default_rng().random(SLICES * SLICE_LENGTH)
+    start = time.monotonic()
+    if is_broadcast:
+        sums = grid.map(slice_sum, count, data=grid.broadcast(data))
+    else:
+        sums = grid.map(lambda n: slice_sum(n, data), count)
+    check(all(abs(sums[n] - slice_sum(n, data)) < 1e-6 for n in range(count)))
+    return [seconds_since(start)]
+
+
+def large_results(grid, count):
+    load_numpy(grid)
+    first_sum = RESULT_LENGTH * (RESULT_LENGTH - 1) // 2
+    start = time.monotonic()
+    check([values.sum() for values in grid.map(ramp, count)] == [first_sum + n * RESULT_LENGTH**2 for n in range(count)])
+    return [seconds_since(start)]
+
+
+def chain(grid, count):
+    load_numpy(grid)
+    first = link = ramp(0, LINK_LENGTH)
+    start = time.monotonic()
+    for n in range(count):
+        link = grid.call(plus_one, link)
+        check((link == first + (n + 1)).all())
+    return [seconds_since(start)]
+
+
+WORKLOADS = {
+    "warm-up": lambda grid, count: burst(grid, min(count, 200)),  # there is no JIT compiler to wait for
+    "first-tasks": burst,
+    "trivial": best_burst,
+    "round-trip": round_trips,
+    "1ms": lambda grid, count: compute(grid, count, 1),
+    "10ms": lambda grid, count: compute(grid, count, 10),
+    "captured": lambda grid, count: large_input(grid, count, False),
+    "broadcast": lambda grid, count: large_input(grid, count, True),
+    "results": large_results,
+    "chain": chain,
+}
+
+
+def read_requests(requests):
+    """Queues the lines of standard input. After the last one, the process exits even in the middle of a workload."""
+    with open(os.dup(0)) as lines:  # a thread that blocks in sys.stdin would make the interpreter's exit fail
+        for line in lines:
+            requests.put(line)
+    requests.put(None)
+    time.sleep(EXIT_SECONDS)
+    os._exit(0)
+
+
+def main(system, mode):
+    requests = queue.Queue()
+    threading.Thread(target=read_requests, args=[requests], daemon=True).start()
+    grid = {"dask": Dask, "ray": Ray}[system](None if mode in ("own", "serve") else mode)
+    try:
+        if mode != "serve":
+            check(grid.call(square, 7) == 49)
+        print("@ready", grid.address, flush=True)
+        for request in iter(requests.get, None):
+            workload, count = request.split()
+            print("@values", *WORKLOADS[workload](grid, int(count)), flush=True)
+    except Exception as e:
+        print("@failed", *repr(e).split(), flush=True)
+    finally:
+        grid.close()
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

@@ -1,0 +1,60 @@
+package org.gridspace.verify.simulation;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.vocabulary.heap.HeapNews;
+import org.gridspace.vocabulary.heap.HeapPart;
+
+/**
+ * Converts command outcomes into text so that they can be compared. Equal outcomes produce equal text, and arrays are
+ * represented by their content.
+ */
+final class OutcomeTextFormatter {
+    private OutcomeTextFormatter() {}
+
+    static String of(Outcome outcome) {
+        if (outcome instanceof Outcome.Found found) {
+            return "Found[" + one(found.entryId(), found.typeId(), found.fields()) + ", " + found.transaction() + "]";
+        } else if (outcome instanceof Outcome.FoundBatch batch) {
+            return batch.entries().stream()
+                    .map(entry -> one(entry.entryId(), entry.typeId(), entry.fields()))
+                    .collect(Collectors.joining(", ", "FoundBatch[", "]"));
+        } else if (outcome instanceof Outcome.WrittenBatch written) {
+            return "WrittenBatch" + Arrays.toString(written.entryIds()) + Arrays.toString(written.expiresAtMillis());
+        } else if (outcome instanceof Outcome.Inherited inherited) {
+            return "Inherited" + Arrays.toString(inherited.registrations());
+        } else if (outcome instanceof Outcome.Committed committed) {
+            return "Committed" + Arrays.toString(committed.entryIds());
+        } else if (outcome instanceof Outcome.ContentsPage page) {
+            return page.entries().stream()
+                    .map(entry -> one(entry.entryId(), entry.typeId(), entry.fields()))
+                    .collect(Collectors.joining(", ", "ContentsPage[", ", " + page.contents() + "]"));
+        } else if (outcome instanceof Outcome.Synced synced) {
+            HeapNews news = synced.news();
+            long nodes = 0;
+            for (HeapNews.Node node : news.nodes()) {
+                nodes = 31 * nodes + one(node);
+            }
+            return "Synced[" + nodes + ", " + news.token() + ", " + news.signalled() + ", " + news.epoch() + ", "
+                    + news.all() + ", " + news.recalls() + ", " + news.round() + "]";
+        }
+        return outcome.toString();
+    }
+
+    private static long one(HeapNews.Node node) {
+        List<HeapPart> parts = node instanceof HeapNews.Whole whole
+                ? whole.parts()
+                : node instanceof HeapNews.Changed changed ? changed.parts() : List.of();
+        long digest = 31 * node.node() + node.version();
+        for (HeapPart part : parts) {
+            digest = 31 * (31 * digest + part.at()) + Arrays.hashCode(part.bytes());
+        }
+        return digest;
+    }
+
+    private static String one(long id, int type, byte[] fields) {
+        return id + ":" + type + ":" + Arrays.hashCode(fields);
+    }
+}

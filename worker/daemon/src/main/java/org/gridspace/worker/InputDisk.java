@@ -1,0 +1,61 @@
+package org.gridspace.worker;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.disk.Os;
+import org.gridspace.worker.sandbox.FileSystemStatus;
+import org.gridspace.worker.sandbox.Sandbox;
+
+/**
+ * The directory in which a worker caches inputs, and the free space on that directory's disk. Implementations are
+ * thread-safe.
+ */
+interface InputDisk {
+    /** Returns the directory, after creating it again if another program has deleted it. */
+    Path folder() throws IOException;
+
+    long freeBytes() throws IOException;
+
+    /** Returns how many more files and directories the disk can hold. */
+    long freeFiles();
+
+    /** The input directory of a sandbox. */
+    final class OfSandbox implements InputDisk {
+        /** Inodes are counted at most this often, because counting starts a process. */
+        private static final long COUNT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+        private final Sandbox sandbox;
+        private long nextCountNanos = System.nanoTime(); // guarded by this
+        private long freeFiles; // guarded by this
+
+        OfSandbox(Sandbox sandbox) {
+            this.sandbox = sandbox;
+        }
+
+        @Override
+        public Path folder() throws IOException {
+            sandbox.restoreFiles();
+            return sandbox.inputs();
+        }
+
+        @Override
+        public long freeBytes() throws IOException {
+            return Os.usableBytes(sandbox.inputs());
+        }
+
+        @Override
+        public synchronized long freeFiles() {
+            if (nextCountNanos - System.nanoTime() <= 0) {
+                nextCountNanos = System.nanoTime() + COUNT_PAUSE_NANOS;
+                try {
+                    FileSystemStatus status = FileSystemStatus.of(sandbox.inputs());
+                    freeFiles = status.inodes() == 0 ? Long.MAX_VALUE : status.freeInodes();
+                } catch (IOException | SecurityException e) { // the system has no suitable stat program
+                    freeFiles = Long.MAX_VALUE;
+                }
+            }
+            return freeFiles;
+        }
+    }
+}

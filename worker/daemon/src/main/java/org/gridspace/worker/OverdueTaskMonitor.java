@@ -1,0 +1,68 @@
+package org.gridspace.worker;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Prevents leased tasks from waiting behind a long-running task: it splits the long task's batch, and returns
+ * prefetched tasks to the space. Checks only while tasks are waiting in a batch or have been prefetched. Thread-safe.
+ */
+final class OverdueTaskMonitor {
+    private static final Logger LOG = System.getLogger(OverdueTaskMonitor.class.getName());
+    private static final long TICK_MILLIS = 25;
+
+    private final TaskQueue line;
+    private final ScheduledExecutorService timer;
+    private final Runnable adjustTakes;
+    private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
+
+    /** @param adjustTakes withdraws the takes for which the queue has no capacity */
+    OverdueTaskMonitor(TaskQueue line, ScheduledExecutorService timer, Runnable adjustTakes) {
+        this.line = line;
+        this.timer = timer;
+        this.adjustTakes = adjustTakes;
+    }
+
+    /** Schedules a check, because a task starts or is running. */
+    void wake() {
+        if (!isCheckScheduled.get() && isCheckScheduled.compareAndSet(false, true)) {
+            try {
+                timer.schedule(this::check, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException e) {
+                LOG.log(Level.TRACE, "Check for overdue tasks skipped: the worker is shutting down");
+            }
+        }
+    }
+
+    private void check() {
+        isCheckScheduled.set(false);
+        try {
+            stopPrefetchingIfStuck(); // first, or this worker would take the rest of its own batch again
+            line.leasedTasks().forEach(task -> task.split(true));
+            line.removeOverdue(System.nanoTime()).forEach(LeasedTask::release);
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, "The check for overdue tasks failed and will be repeated", e);
+        }
+        if (line.size() > line.runLimit()
+                || line.size() == line.runLimit() && line.isPrefetching()
+                || line.leasedTasks().stream().anyMatch(LeasedTask::isBatch)) {
+            wake();
+        }
+    }
+
+    /** Leaves all further tasks to other workers if every slot is occupied by a slow task. */
+    private void stopPrefetchingIfStuck() {
+        long now = System.nanoTime();
+        if (line.isPrefetching()
+                && line.leasedTasks().stream().filter(task -> task.isSlow(now)).count() >= line.runLimit()) {
+            List<LeasedTask> queued = line.stopPrefetching();
+            adjustTakes.run();
+            queued.forEach(LeasedTask::release);
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package org.gridspace.worker;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import net.jini.core.entry.Entry;
+import org.gridspace.client.Query;
+import org.gridspace.client.RequestRefused;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.TaskQueues;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks one job, and selects the job's queues from which this worker takes tasks. Guarded by its {@link JobWatcher}.
+ */
+final class WatchedJob {
+    private static final String OTHER = "";
+
+    private final CompletableFuture<JobDescriptor> described;
+    private final SpaceTaskFeed feed;
+    private final SpaceClient client;
+    private final JobWatcher.Context shared;
+    private final List<TaskJdk> javas;
+    private final Runnable requestUpdate;
+
+    /** The open sources for each queue; the key {@link #OTHER} stands for {@link JobProtocol#otherQueries}. */
+    private final Map<String, List<JobTaskSource>> sources = new HashMap<>();
+
+    private OfferPublisher.@Nullable Offer offer;
+    private @Nullable CompletableFuture<Optional<JobKey>> key;
+
+    /** @param requestUpdate makes the watcher call {@link #update} soon; does not block */
+    WatchedJob(
+            CompletableFuture<JobDescriptor> described,
+            SpaceTaskFeed feed,
+            SpaceClient client,
+            JobWatcher.Context shared,
+            List<TaskJdk> javas,
+            Runnable requestUpdate) {
+        this.described = described;
+        this.feed = feed;
+        this.client = client;
+        this.shared = shared;
+        this.javas = javas;
+        this.requestUpdate = requestUpdate;
+        if (!described.isDone()) {
+            described.thenRun(requestUpdate);
+        }
+    }
+
+    /** Returns whether the job could not be described for a reason other than missing rights. */
+    boolean mayRetry() {
+        return described
+                .handle((job, failure) -> failure != null && RequestRefused.denialOf(failure) == null)
+                .getNow(false);
+    }
+
+    /** Opens and closes sources, and renews the offer. {@code isShared} states whether jobs compete for slots. */
+    void update(boolean isShared) {
+        if (!described.isDone() || described.isCompletedExceptionally()) {
+            return;
+        }
+        JobDescriptor job = described.join();
+        if (job.needs() != null && offer == null) {
+            offer = shared.offers().to(job, feed, client, javas);
+        }
+        OfferPublisher.Offer its = offer;
+        if (its != null && !its.isPossible()) {
+            leave();
+            return;
+        }
+        Set<String> queues = queues(job, isShared);
+        closeExcept(queues);
+        for (String queue : queues) {
+            sources.computeIfAbsent(queue, name -> open(job, name)).forEach(JobTaskSource::listen);
+        }
+        if (its != null) {
+            its.renew();
+        }
+    }
+
+    private Set<String> queues(JobDescriptor job, boolean isShared) {
+        Set<String> queues = new HashSet<>(Set.of(OTHER));
+        if (offer != null) {
+            queues.addAll(List.of(offer.queue(), TaskQueues.OFFERED));
+        } else if (isShared) {
+            queues.add(TaskQueues.OPEN);
+        }
+        // A program's own workers are all trusted, so its master never has to repeat a task for them.
+        boolean mayHaveReruns = offer == null && !javas.get(0).admission().isProgramsOwn();
+        if (mayHaveReruns || job.isForTrustedWorkersOnly()) {
+            key(job).ifPresent(known -> queues.add(known.trustedQueue()));
+        }
+        return queues;
+    }
+
+    /** Returns the job's key if this worker has it, and otherwise requests it if possible. */
+    private Optional<JobKey> key(JobDescriptor job) {
+        CompletableFuture<Optional<JobKey>> asked = key;
+        if (asked == null || asked.isCompletedExceptionally()) {
+            asked = job.protocol().key();
+            key = asked;
+            if (!asked.isDone()) {
+                asked.thenRun(requestUpdate);
+            }
+        }
+        return asked.exceptionally(failure -> Optional.empty()).getNow(Optional.empty());
+    }
+
+    private List<JobTaskSource> open(JobDescriptor job, String queue) {
+        List<JobTaskSource> opened = new ArrayList<>();
+        for (TaskJdk java : offer == null ? javas : offer.javas()) {
+            for (Query<? extends Entry> query : queries(job, java, queue)) {
+                job.owner(); // verify the signature now, not while a slot is waiting
+                opened.add(new JobTaskSource(feed, client, job, java, query, shared.scheduler()));
+            }
+        }
+        return opened;
+    }
+
+    private List<Query<? extends Entry>> queries(JobDescriptor job, TaskJdk java, String queue) {
+        if (queue.equals(OTHER)) {
+            return java.admission()
+                    .template()
+                    .map(admitted -> job.protocol().otherQueries(admitted, java.from(), java.feature(), feed.worker()))
+                    .orElse(List.of());
+        }
+        return java.query(queue, feed.worker()).stream()
+                .<Query<? extends Entry>>map(all -> all.where("job").is(job.id()))
+                .toList();
+    }
+
+    private void closeExcept(Set<String> queues) {
+        sources.forEach((queue, its) -> {
+            if (!queues.contains(queue)) {
+                its.forEach(JobTaskSource::close);
+            }
+        });
+        sources.keySet().retainAll(queues);
+    }
+
+    /** Closes all sources and withdraws the offer. */
+    void leave() {
+        closeExcept(Set.of());
+        if (offer != null) {
+            offer.withdraw();
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package org.gridspace.worker;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+
+/** A real directory on a disk whose free room the test sets. */
+class FakeInputDisk implements InputDisk {
+    private final Path folder;
+    volatile long freeBytes = Long.MAX_VALUE;
+    volatile long freeFiles = Long.MAX_VALUE;
+
+    FakeInputDisk(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Returns an empty cache on this disk. */
+    InputCache cache(Executor threads) {
+        return new InputCache(this, Duration.ofMinutes(1), threads);
+    }
+
+    @Override
+    public Path folder() throws IOException {
+        return Files.createDirectories(folder);
+    }
+
+    @Override
+    public long freeBytes() {
+        return freeBytes;
+    }
+
+    @Override
+    public long freeFiles() {
+        return freeFiles;
+    }
+}

@@ -1,0 +1,115 @@
+package org.gridspace.worker.sandbox;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserDefinedFileAttributeView;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses an ordinary directory in place of the control group file system, and acts as the kernel itself. */
+class DelegatedCgroupIT {
+    private static final String SELF = Long.toString(ProcessHandle.current().pid());
+
+    @TempDir
+    private Path mount;
+
+    private Path service;
+
+    @BeforeEach
+    void createService() throws IOException {
+        assumeTrue(Files.getFileStore(mount).supportsFileAttributeView(UserDefinedFileAttributeView.class));
+        service = Files.createDirectories(mount.resolve("system.slice/gridspace.service"));
+        Files.writeString(service.resolve("cgroup.controllers"), "cpu memory pids\n");
+        Files.writeString(service.resolve("cgroup.procs"), SELF + "\n");
+    }
+
+    private void delegate() throws IOException {
+        Files.getFileAttributeView(service, UserDefinedFileAttributeView.class).write("delegate", US_ASCII.encode("1"));
+    }
+
+    private Optional<DelegatedCgroup> claim(String subgroup) throws IOException {
+        Path membership =
+                Files.writeString(mount.resolve("membership"), "0::/system.slice/gridspace.service" + subgroup + "\n");
+        return DelegatedCgroup.claim(membership, mount);
+    }
+
+    @Test
+    void claim_delegatedGroup_movesTheWorkerIntoALeafAndCanBeRepeated() throws IOException {
+        delegate();
+        assertThat(claim("")).isPresent();
+        assertThat(service.resolve("gridspace-worker/cgroup.procs")).hasContent(SELF);
+        assertThat(service.resolve("cgroup.subtree_control")).hasContent("+memory");
+
+        Files.writeString(service.resolve("cgroup.procs"), "");
+        assertThat(claim("/gridspace-worker")).isPresent();
+        assertThat(service.resolve("gridspace-worker/gridspace-worker")).doesNotExist();
+    }
+
+    @Test
+    void claim_groupThatIsNotDelegatedOrHasOtherPrograms_changesNothing() throws IOException {
+        assertThat(claim("")).isEmpty();
+        delegate();
+        long parent = ProcessHandle.current().parent().orElseThrow().pid();
+        Files.writeString(service.resolve("cgroup.procs"), SELF + "\n" + parent + "\n");
+        assertThat(claim("")).isEmpty();
+        assertThat(service.toFile().list()).containsExactlyInAnyOrder("cgroup.controllers", "cgroup.procs");
+    }
+
+    @Test
+    void borrow_withAGroup_limitsAllProcessesAndExplainsTheKernelsKill() throws Exception {
+        delegate();
+        JobJar jar = JobJar.of(LevelTasks.class, Invoke.class);
+        try (Sandbox sandbox = Sandbox.open(
+                        new SandboxRule("30s", "30s", "").profile(),
+                        new SandboxConfig(Path.of("test.policy"), null, 1),
+                        SpareProcessTimeouts.STANDARD,
+                        null,
+                        claim("").orElseThrow());
+                SandboxProcess process = sandbox.borrow()) {
+            ProcessHandle outermost = ProcessHandle.of(process.pid()).orElseThrow();
+            Path group = groupOf(outermost);
+            assertThat(group.resolve("memory.max")).hasContent(Long.toString(sandbox.processBytes()));
+            assertThat(group.resolve("memory.swap.max")).hasContent("0");
+            assertThat(members(group))
+                    .containsAll(outermost.descendants().map(ProcessHandle::pid).toList());
+
+            Files.writeString(group.resolve("memory.events"), "max 7\noom 1\noom_kill 1\n");
+            List<ProcessHandle> all =
+                    Stream.concat(Stream.of(outermost), outermost.descendants()).toList();
+            all.forEach(ProcessHandle::destroyForcibly); // the kernel kills the whole group
+
+            var death = catchThrowableOfType(
+                    SandboxProcessDiedException.class, () -> process.load(jar.sha256(), jar.bytes()));
+            assertThat(death.limit()).contains("native-memory");
+            assertThat(death.isMeasured()).isTrue();
+        }
+    }
+
+    private Path groupOf(ProcessHandle process) throws IOException {
+        try (Stream<Path> groups = Files.list(service)) {
+            for (Path group : groups.toList()) {
+                if (members(group).contains(process.pid())) {
+                    return group;
+                }
+            }
+        }
+        throw new AssertionError("no group contains " + process);
+    }
+
+    private static List<Long> members(Path group) throws IOException {
+        Path file = group.resolve("cgroup.procs");
+        return Files.exists(file)
+                ? Files.readAllLines(file).stream().map(Long::valueOf).toList()
+                : List.of();
+    }
+}

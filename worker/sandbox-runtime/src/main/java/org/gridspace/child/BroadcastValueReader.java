@@ -1,0 +1,51 @@
+package org.gridspace.child;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.security.AccessController;
+import java.security.PrivilegedActionException;
+import java.security.PrivilegedExceptionAction;
+import org.gridspace.graph.ObjectGraph;
+import org.gridspace.graph.ReadHooks;
+import org.gridspace.task.JobSpace;
+import org.gridspace.travel.value.PerProcessValueCache;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deserializes a broadcast value or the factory of a per-process value. Values are deserialized like tasks:
+ * deserialization runs with the sandbox runtime's permissions, and any job code that it calls has the job's
+ * permissions. Thread-safe.
+ */
+@SuppressWarnings("removal") // needed while supported Java versions have a security manager
+final class BroadcastValueReader implements PerProcessValueCache.Reader {
+    private final ClassLoader loader;
+
+    BroadcastValueReader(ClassLoader loader) {
+        this.loader = loader;
+    }
+
+    @Override
+    public @Nullable Object read(String input) throws IOException {
+        try {
+            return AccessController.doPrivileged(new ReadAction(input));
+        } catch (PrivilegedActionException e) {
+            throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+        }
+    }
+
+    private final class ReadAction implements PrivilegedExceptionAction<@Nullable Object> {
+        private final String input;
+
+        ReadAction(String input) {
+            this.input = input;
+        }
+
+        @Override
+        public @Nullable Object run() throws IOException, ClassNotFoundException {
+            try (InputStream in = Files.newInputStream(JobSpace.current().input(input))) {
+                return ObjectGraph.read(in, loader, ReadHooks.TRUSTING);
+            }
+        }
+    }
+}

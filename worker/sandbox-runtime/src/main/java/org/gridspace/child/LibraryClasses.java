@@ -1,0 +1,29 @@
+package org.gridspace.child;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.graph.GraphSnapshot;
+
+/**
+ * Determines which of a job's classes belong to libraries rather than to the program, for use by a
+ * {@link GraphSnapshot}. Thread-safe.
+ */
+final class LibraryClasses implements GraphSnapshot.Scope {
+    private final JobClassLoader loader;
+    private final Map<Class<?>, Boolean> known = new ConcurrentHashMap<>();
+
+    LibraryClasses(JobClassLoader loader) {
+        this.loader = loader;
+    }
+
+    @Override
+    public boolean isLibrary(Class<?> type) {
+        Boolean isLibrary = known.get(type);
+        if (isLibrary == null) {
+            TaskDataGuard guard = loader.guard();
+            isLibrary = guard != null && !type.isHidden() && guard.isLibrary(type);
+            known.put(type, isLibrary);
+        }
+        return isLibrary;
+    }
+}

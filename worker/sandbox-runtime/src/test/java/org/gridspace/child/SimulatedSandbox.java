@@ -1,0 +1,47 @@
+package org.gridspace.child;
+
+import java.io.IOException;
+import java.net.URL;
+import java.security.CodeSource;
+import java.security.Permissions;
+import java.security.ProtectionDomain;
+import java.security.cert.Certificate;
+import java.util.List;
+import org.gridspace.code.ClassPathResolver;
+import org.gridspace.code.PackedTask;
+import org.gridspace.task.Subtasks;
+
+/** Runs tasks in this process with the class loaders of a sandbox process, so that they have their own static fields. */
+final class SimulatedSandbox {
+    private static final int MAX_RESULT_BYTES = 1 << 19;
+
+    private final JobClassLoader loader;
+    private final ProgramStateRestorer state;
+
+    SimulatedSandbox(String sha256, byte[] jar, List<URL> classPath) throws IOException {
+        var domain = new ProtectionDomain(new CodeSource(null, (Certificate[]) null), new Permissions());
+        loader = new JobClassLoader(
+                JobJar.unpack(sha256, jar),
+                classPath.toArray(URL[]::new),
+                domain,
+                new TaskApiClassLoader(new JobSpaceProvider(null)),
+                null);
+        state = new ProgramStateRestorer(loader);
+    }
+
+    /** Creates a sandbox with the jar of a task and the class path of a program. */
+    static SimulatedSandbox of(PackedTask task, ClassLoader program) throws IOException {
+        return new SimulatedSandbox(task.code().sha256(), task.code().bytes(), ClassPathResolver.of(program));
+    }
+
+    /** Runs a task and returns its serialized result. */
+    byte[] run(byte[] task) throws Exception {
+        var invocation = new TaskInvocation(task, 0, 0, 0, loader, state, MAX_RESULT_BYTES, null);
+        try {
+            invocation.run();
+        } finally {
+            Subtasks.reset();
+        }
+        return invocation.result().toByteArray();
+    }
+}
