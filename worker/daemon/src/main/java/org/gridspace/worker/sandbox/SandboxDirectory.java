@@ -82,7 +82,7 @@ final class SandboxDirectory implements AutoCloseable {
             Files.createDirectory(inputs());
             return;
         }
-        Path unclaimed = path.resolveSibling("." + path.getFileName()); // ignored by the cleanup
+        Path unclaimed = path.resolveSibling("." + path.getFileName()); // ignored by removeAbandoned
         Files.createDirectory(unclaimed, Os.mode(unclaimed, "rwx------"));
         try {
             claim = ExclusiveFileLock.tryAcquire(unclaimed.resolve(LOCK)).orElseThrow();

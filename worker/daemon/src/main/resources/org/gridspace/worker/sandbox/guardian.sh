@@ -19,6 +19,7 @@ PATH=/usr/bin:/bin:/usr/sbin:/sbin
 LC_ALL=C
 export PATH LC_ALL
 folder=$1/g$2
+unfinished=$1/.g$2 # the name of the directory while the worker creates it
 mark="-Dgridspace[.]sandbox=[g]$2:"
 
 # Kills all processes whose command line matches the pattern $1, until $2 consecutive scans find none.
@@ -45,7 +46,7 @@ while read -r word number; do
     end) looks_at_the_end=2 && break ;;
   esac
 done
-chmod 700 "$folder/inputs" 2> /dev/null # make it listable, so that it can be deleted
-rm -rf "$folder" # without the directory, no process that is still starting can launch its JVM
+chmod 700 "$folder/inputs" "$unfinished/inputs" 2> /dev/null # make it listable, so that it can be deleted
+rm -rf "$folder" "$unfinished" # without the directory, no process that is still starting can launch its JVM
 sweep "$mark" "$looks_at_the_end"
 rm -rf "$folder"

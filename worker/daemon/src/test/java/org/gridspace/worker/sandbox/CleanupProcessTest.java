@@ -57,6 +57,15 @@ class CleanupProcessTest {
     }
 
     @Test
+    void close_whileTheFolderIsBeingCreated_removesIt() throws Exception {
+        Files.move(folder, temporary.resolve("." + folder.getFileName()));
+
+        cleanupProcess.close();
+
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    @Test
     void close_always_leavesEverybodyElseAlone() throws Exception {
         Process longerName = marked("-Dgridspace.sandbox=gridspace-sandbox-1-2-34:1:");
         Process otherName = marked("-Dgridspace.sandbox=gridspace-sandbox-1-2-4:1:");
