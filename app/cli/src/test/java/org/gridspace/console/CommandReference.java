@@ -1,7 +1,11 @@
 package org.gridspace.console;
 
+import java.lang.reflect.Member;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,6 +21,27 @@ final class CommandReference {
     private static final String GENERATED =
             "<!-- Generated from the help texts: ./gridspace test -Dupdate=true CommandReferenceTest -->\n";
 
+    /** Options that several commands share, identified by the classes that declare them. */
+    private record OptionGroup(String title, List<String> declaringClasses) {
+        boolean contains(OptionSpec option) {
+            return option.userObject() instanceof Member member
+                    && declaringClasses.contains(member.getDeclaringClass().getSimpleName());
+        }
+
+        String link() {
+            return "[%s](#%s-options)".formatted(title.toLowerCase(Locale.ROOT), title.toLowerCase(Locale.ROOT));
+        }
+    }
+
+    private static final List<OptionGroup> GROUPS = List.of(
+            new OptionGroup("Logging", List.of("BaseCommand")),
+            new OptionGroup("Output", List.of("OutputOptions")),
+            new OptionGroup("Network", List.of("BindOptions")),
+            new OptionGroup("Discovery", List.of("NetworkOptions")),
+            new OptionGroup("Connection", List.of("LookupOptions")),
+            new OptionGroup("Storage", List.of("StorageOptions")),
+            new OptionGroup("Worker", List.of("WorkerOptions", "WorkerSharingOptions")));
+
     private CommandReference() {}
 
     static String commands(CommandLine root) {
@@ -25,7 +50,8 @@ final class CommandReference {
 
                 This page lists every `gridspace` command with its options. `gridspace help COMMAND` prints the same
                 information. [Command-line conventions](command-line.md) describes the exit codes and the syntax of
-                durations and sizes. Every command also accepts `--help`.
+                durations and sizes. Every command also accepts `--help`. Options that several commands share are
+                listed once, under [Common options](#common-options).
 
                 In a source checkout, the launcher has two more commands: `./gridspace test` runs the
                 [tests](../internals/testing.md), and `./gridspace javadoc` builds the [API reference](api.md).
@@ -35,14 +61,14 @@ final class CommandReference {
                 """);
         List<CommandSpec> commands = subcommands(root.getCommandSpec()).toList();
         for (CommandSpec command : commands) {
-            String name = command.qualifiedName();
-            page.append("| [`%s`](#%s) | %s |\n"
-                    .formatted(
-                            name,
-                            name.replace(' ', '-'),
-                            cell(command.usageMessage().header()[0])));
+            page.append("| %s | %s |\n"
+                    .formatted(link(command), cell(command.usageMessage().header()[0])));
         }
-        commands.forEach(command -> page.append(section(command)));
+        page.append(commonOptions(commands));
+        Map<String, CommandSpec> footers = new HashMap<>();
+        for (CommandSpec command : commands) {
+            page.append(introduction(command)).append(footer(command, footers)).append(arguments(command));
+        }
         return page.toString();
     }
 
@@ -88,31 +114,88 @@ final class CommandReference {
                 .flatMap(command -> Stream.concat(Stream.of(command), subcommands(command)));
     }
 
-    private static String section(CommandSpec command) {
+    private static String commonOptions(List<CommandSpec> commands) {
+        var section = new StringBuilder("\n## Common options\n\nEach command below names the groups that it takes.\n");
+        for (OptionGroup group : GROUPS) {
+            List<List<String>> variants = commands.stream()
+                    .map(command -> rows(options(command).filter(group::contains)))
+                    .filter(rows -> !rows.isEmpty())
+                    .distinct()
+                    .toList();
+            if (variants.size() != 1) {
+                throw new IllegalStateException("Expected one list of %s options for all commands, but found %s"
+                        .formatted(group.title(), variants));
+            }
+            section.append("\n### " + group.title() + " options\n").append(table(variants.get(0)));
+        }
+        return section.toString();
+    }
+
+    private static String introduction(CommandSpec command) {
         var section = new StringBuilder("\n## " + command.qualifiedName() + "\n");
         for (String paragraph : command.usageMessage().description()) {
             boolean isOutput = paragraph.startsWith("READY ");
             section.append(isOutput ? "\n    " + paragraph.strip() + "\n" : "\n" + markdown(paragraph) + "\n");
         }
-        if (command.usageMessage().footer().length > 0) {
-            String footer = command.usageMessage().footerHeading()
-                    + String.join("\n", command.usageMessage().footer());
-            section.append("\n```text\n"
-                    + footer.replace("%n", "\n")
-                            .replace("%%", "%")
-                            .stripTrailing()
-                            .replaceFirst("^\n+", "") + "\n```\n");
+        return section.toString();
+    }
+
+    /** Renders the command's footer, or a link if {@code printed} has an earlier command with the same footer. */
+    private static String footer(CommandSpec command, Map<String, CommandSpec> printed) {
+        if (command.usageMessage().footer().length == 0) {
+            return "";
         }
+        String footer = (command.usageMessage().footerHeading()
+                        + String.join("\n", command.usageMessage().footer()))
+                .replace("%n", "\n")
+                .replace("%%", "%")
+                .stripTrailing()
+                .replaceFirst("^\n+", "");
+        CommandSpec earlier = printed.putIfAbsent(footer, command);
+        return earlier == null
+                ? "\n```text\n" + footer + "\n```\n"
+                : "\nThe examples are the same as for " + link(earlier) + ".\n";
+    }
+
+    private static String arguments(CommandSpec command) {
         List<String> rows = new ArrayList<>();
         command.positionalParameters().forEach(each -> rows.add(row(each.paramLabel(), each)));
-        command.options().stream()
+        rows.addAll(rows(options(command).filter(option -> GROUPS.stream().noneMatch(g -> g.contains(option)))));
+        String groups = GROUPS.stream()
+                .filter(group -> options(command).anyMatch(group::contains))
+                .map(OptionGroup::link)
+                .collect(Collectors.joining(", "));
+        return (rows.isEmpty() ? "" : table(rows))
+                + (groups.isEmpty() ? "" : "\nCommon options: " + groups + ".\n")
+                + (settingsOf(command).isEmpty()
+                        ? ""
+                        : "\nEvery [node setting](node-settings.md) is also an option: `--NAME VALUE`.\n");
+    }
+
+    /** Returns the command's visible options, except the node settings, which have their own page. */
+    private static Stream<OptionSpec> options(CommandSpec command) {
+        List<OptionSpec> settings = settingsOf(command);
+        return command.options().stream()
                 .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
-                .forEach(option -> rows.add(row(usage(option), option)));
-        if (!rows.isEmpty()) {
-            section.append("\n| Argument or option | Description | Default |\n|---|---|---|\n");
-            rows.forEach(section::append);
-        }
-        return section.toString();
+                .filter(option -> !settings.contains(option));
+    }
+
+    private static List<OptionSpec> settingsOf(CommandSpec command) {
+        CommandSpec settings = command.mixins().get("node");
+        return settings == null ? List.of() : settings.options();
+    }
+
+    private static List<String> rows(Stream<OptionSpec> options) {
+        return options.map(option -> row(usage(option), option)).toList();
+    }
+
+    private static String table(List<String> rows) {
+        return "\n| Argument or option | Description | Default |\n|---|---|---|\n" + String.join("", rows);
+    }
+
+    private static String link(CommandSpec command) {
+        String name = command.qualifiedName();
+        return "[`%s`](#%s)".formatted(name, name.replace(' ', '-'));
     }
 
     private static String usage(OptionSpec option) {

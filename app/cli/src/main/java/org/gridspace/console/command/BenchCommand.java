@@ -41,16 +41,15 @@ import picocli.CommandLine.Parameters;
                     + " Gridspace; Outrigger 2.2.3 with Mahalo, once under River's service starter with a"
                     + " security manager and once with neither (outrigger-flat); Redis,"
                     + " if redis-server is installed; and a"
-                    + " bare TCP echo server. The report shows the median and range over all rounds, the"
-                    + " per-round ratio to Outrigger, and the performance target. Unless a row states otherwise,"
+                    + " bare TCP echo server. The report shows the median and range over all rounds, and the"
+                    + " per-round ratio to Outrigger. Unless a row states otherwise,"
                     + " it uses 200-byte payloads, loopback and an in-memory space. All processes stop when"
                     + " the command exits. Running all space rows takes about half an hour.",
             "The task rows measure tasks from submit to get on two workers, and check every result. They compare"
                     + " Gridspace with Grid.local (local), a JDK thread pool (threads), Hazelcast 5.7.0 and Ignite"
                     + " 2.18.0, which are downloaded from your Maven repositories when needed, and Dask and Ray, if"
                     + " they are installed. One round of all task rows takes about a quarter of an hour.",
-            "The exit code is 0 even if a target was missed or a server was unavailable."
-                    + " With --check, the exit code is 1 unless all targets were met."
+            "Without --check, the exit code is 0 even if a server was unavailable."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class BenchCommand extends BaseCommand implements HelpFooterProvider {
