@@ -50,6 +50,10 @@
          off. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.properties/>
+    <!-- For the profile incremental: the module's jar, and the files outside the module and its dependencies that its packaging uses, as Ant
+         patterns relative to the checkout. -->
+    <packaging.jar>${project.build.directory}/${project.build.finalName}.jar</packaging.jar>
+    <packaging.inputs/>
     <forkCount>1C</forkCount>
     <argLine>-XX:+UseSerialGC -XX:-UsePerfData -XX:MetaspaceSize=64m ${test.compiler} ${test.properties}</argLine>
     <!-- libraries -->
@@ -182,7 +186,12 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-plugin-plugin</artifactId><version>${maven-plugin-tools.version}</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version></plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.0</version>
+          <configuration><skip>${shade.skip}</skip></configuration>
+        </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.1</version></plugin>
@@ -268,6 +277,71 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Skips the packaging of a module whose classes, dependencies and POM have not changed since it was last packaged. Otherwise every
+           build rewrites the shaded jars, which makes Maven recompile all modules that depend on them. A build with this profile must end with
+           the phase pre-integration-test. It must not install anything, because packaging also selects the POM that is installed. -->
+      <id>incremental</id>
+      <properties>
+        <packaging.stamp>${project.build.directory}/packaged-with-${java.version}.stamp</packaging.stamp>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>skip-current-packaging</id>
+                <phase>test</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                    <condition property="shade.skip">
+                      <and>
+                        <available file="${packaging.jar}"/>
+                        <uptodate targetfile="${packaging.stamp}">
+                          <srcresources>
+                            <file file="${packaging.jar}"/>
+                            <fileset dir="${project.basedir}" includes="pom.xml src/build/** target/classes/**"/>
+                            <fileset dir="${maven.multiModuleProjectDirectory}" includes="pom.xml ${packaging.inputs}"/>
+                            <restrict><path refid="maven.compile.classpath"/><type type="file"/></restrict>
+                            <restrict><path refid="maven.runtime.classpath"/><type type="file"/></restrict>
+                          </srcresources>
+                        </uptodate>
+                      </and>
+                    </condition>
+                    <property if:set="shade.skip" name="exec.skip" value="true"/>
+                    <property if:set="shade.skip" name="mdep.skip" value="true"/>
+                    <property if:set="shade.skip" name="flatten.skip" value="true"/>
+                    <delete unless:set="shade.skip" file="${packaging.jar}" quiet="true"/>
+                    <delete unless:set="shade.skip" file="${packaging.stamp}" quiet="true"/>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>record-packaging</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target><touch file="${packaging.stamp}"/></target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- When ./gridspace test runs only some tests, it marks their modules with a file. The tests of the other modules are not compiled. -->
+      <id>unselected-tests</id>
+      <activation>
+        <property><name>selected-tests</name></property>
+        <file><missing>${basedir}/target/tests-selected</missing></file>
+      </activation>
+      <properties><maven.test.skip>true</maven.test.skip></properties>
+    </profile>
     <profile>
       <!-- Tells ./gridspace test how to start a JVM for each module's tests. -->
       <id>test-queue</id>

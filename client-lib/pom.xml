@@ -9,6 +9,12 @@
   <artifactId>gridspace-client</artifactId>
   <description>The client library for applications in a single jar: the JavaSpace05 proxy, discovery and the grid API</description>
 
+  <properties>
+    <!-- Recreates the jar without classes before shading. Otherwise, stale classes from an earlier build would take precedence over those of the
+         modules. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
+  </properties>
+
   <dependencies>
     <!-- Pulls in all other client modules. Optional because they are shaded into this jar and must not be on the class path twice. -->
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-grid</artifactId><optional>true</optional></dependency>
@@ -23,12 +29,9 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Always recreates the jar without classes. Otherwise, stale classes from an earlier build would take precedence over those of the
-             modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <forceCreation>true</forceCreation>
           <includes><include>META-INF/**</include></includes>
         </configuration>
       </plugin>
@@ -215,4 +218,12 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- This profile deletes the jar itself when the jar is out of date. -->
+      <id>incremental</id>
+      <properties><maven.jar.forceCreation>false</maven.jar.forceCreation></properties>
+    </profile>
+  </profiles>
 </project>

@@ -10,6 +10,11 @@
   <artifactId>gridspace-cli</artifactId>
   <description>The gridspace command-line tool</description>
 
+  <properties>
+    <packaging.jar>${project.build.directory}/dist/lib/${project.build.finalName}.jar</packaging.jar>
+    <packaging.inputs>packaging/share-classes.sh testing/benchmarks/src/main/peers/*</packaging.inputs>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-space</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-tracker</artifactId></dependency>

@@ -1,29 +1,61 @@
 #!/bin/sh
-# Implements `./gridspace test`: installs the packages that the tests need, builds once, and runs all test classes from one queue.
+# Implements `./gridspace test`: installs the packages that the tests need, builds, and runs the test classes from one queue.
 # The launcher has set JAVA_HOME.
+# shellcheck disable=SC2086 # lists are strings, so word splitting is intended
 set -eu
 cd "$(dirname "$0")/../.."
 
 usage() {
   cat << END
-Usage: ./gridspace test [--all] [-DNAME=VALUE...] [CLASS | MODULE...]
+Usage: ./gridspace test [--ci | --all] [-DNAME=VALUE...] [CLASS | MODULE...]
+       ./gridspace test --lint [MODULE...]
 Runs the unit and component tests of every module, and one end-to-end test each of the demo, a durable space and the sandbox.
-  --all          also run the system tests (*IT) and all linters, and all seeds of the randomized tests
+  --ci           also run all linters and the system tests in testing/build/core-system-tests.txt
+  --all          also run all linters, all system tests (*IT), and all seeds of the randomized tests
+  --lint         run only the linters, on the modules with uncommitted changes or on the named modules
   -DNAME=VALUE   set a system property in the tests; -Dforks=N sets how many JVMs run tests at a time
   CLASS          run only this class, such as EngineModelTest or DemoIT
   MODULE         run only this module's tests, such as space-server/engine
 END
 }
 
-all='' system_tests='' forks=''
+refuse() { echo "gridspace test: $1" >&2; exit 2; }
+
+all_modules=$(sed -n 's,.*<module>\(.*\)</module>.*,\1,p' pom.xml)
+
+# Prints the module with the given directory, or the modules that contain the given test class.
+modules_of() {
+  for module in $all_modules; do
+    if [ "$module" = "${1%/}" ] || find "$module/src/test/java" -name '*.java' 2> /dev/null | grep -qF "/$1.java"; then echo "$module"; fi
+  done
+}
+
+# Prints the modules that have uncommitted changes.
+changed_modules() {
+  for module in $all_modules; do
+    [ -z "$(git status --porcelain -- "$module/src" "$module/web" "$module/pom.xml")" ] || echo "$module"
+  done
+}
+
+mode='' system_tests='' forks='' selected=''
 for word in "$@"; do
   case "$word" in
-    --all) all=yes system_tests=yes ;;
+    --ci | --all | --lint)
+      [ -z "$mode" ] || refuse "$mode and $word cannot be combined"
+      mode=$word
+      [ "$word" = --lint ] || system_tests=yes
+      ;;
     -h | --help) usage && exit ;;
     -Dforks=*) forks=$word ;;
     -D*) ;;
-    -*) { echo "gridspace test: unknown option $word" && usage; } >&2 && exit 2 ;;
-    *IT) system_tests=yes ;;
+    -*) refuse "unknown option $word
+$(usage)" ;;
+    *)
+      found=$(modules_of "$word")
+      [ -n "$found" ] || refuse "there is no test class or module $word"
+      selected="$selected $found"
+      case "$word" in *IT) system_tests=yes ;; esac
+      ;;
   esac
 done
 
@@ -61,12 +93,12 @@ install_packages() {
   [ -z "$wants_jdk" ] || missing="$missing $(late_jdk_package)"
   [ -n "${missing% }" ] || return 0
   echo "Installing packages for the tests:$missing"
-  # shellcheck disable=SC2086 # word splitting is intended
   DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends $missing > /dev/null ||
     echo "Could not install$missing. Tests that need them fail or are skipped."
 }
 
 logs=testing/testkit/target
+mkdir -p "$logs"
 
 # failed WHAT LOG
 failed() {
@@ -75,42 +107,73 @@ failed() {
   exit 1
 }
 
+# Prints modules as the value of Maven's option -pl.
+list() { echo "$@" | tr ' ' ,; }
+
 compile() { mvn -B -ntp -T 2 -DskipTests -Ptest-queue "$@" > "$logs/build.log" 2>&1; }
+
+# compile_selected MORE_MODULES OPTION...: builds what has changed in the selected modules, in their tests, in MORE_MODULES, and in all
+# modules that these depend on.
+compile_selected() {
+  for module in $all_modules; do rm -f "$module/target/tests-selected"; done
+  for module in $selected; do mkdir -p "$module/target" && touch "$module/target/tests-selected"; done
+  modules=$(list testing/testkit $selected $1)
+  shift
+  compile -Pincremental -Dselected-tests -pl "$modules" -am "$@" pre-integration-test
+}
 
 check_style() {
   mvn -B -ntp -fae "$@" com.diffplug.spotless:spotless-maven-plugin:check org.apache.maven.plugins:maven-checkstyle-plugin:check \
     > "$logs/style.log" 2>&1
 }
 
-# The modules depend on each other in a chain, so the build leaves one core idle. A second Maven process uses that core to check
-# formatting and style. Two Maven processes must not download at the same time, so the second one runs offline, after a check of
-# one small module has fetched the plugins.
-build_with_linters() {
-  echo "Building Gridspace and its tests, with all linters …"
+# with_linters MODULES BUILD_COMMAND...: runs a build, and the linters on MODULES. Error Prone is part of the compiler, so the classes of these
+# modules are deleted first. The modules depend on each other in a chain, so the build leaves one core idle. A second Maven process uses that
+# core to check formatting and style. Two Maven processes must not download at the same time, so the second one runs offline, after a check
+# of one small module has fetched the plugins.
+with_linters() {
+  for module in $1; do rm -rf "$module/target/classes" "$module/target/test-classes" "$module/target/maven-status"; done
   check_style -pl client-lib/maven-plugin || failed "the format and style check" "$logs/style.log"
-  check_style --offline &
+  check_style --offline -pl "$(list $1)" &
   style=$!
+  shift
   built=yes
-  compile -Dspotless.check.skip -Dcheckstyle.skip verify || built=''
+  "$@" -Dspotless.check.skip -Dcheckstyle.skip || built=''
   wait "$style" || failed "the format and style check" "$logs/style.log"
-  [ -n "$built" ]
+  [ -n "$built" ] || failed "the build" "$logs/build.log"
 }
 
-build_quickly() {
-  echo "Building Gridspace and its tests …"
-  compile -Dquick package
+run_tests() {
+  rm -rf "$logs/reports"
+  exec "$JAVA_HOME/bin/java" "@$logs/test-jvm.args" $forks org.gridspace.testkit.queue.TestRun "$@"
 }
 
-build() {
-  mkdir -p "$logs"
-  if [ -n "$all" ]; then build_with_linters; else build_quickly; fi || failed "the build" "$logs/build.log"
-  touch app/cli/target/dist/.stamp # keeps the launcher from building again
-}
+if [ "$mode" = --lint ]; then
+  selected=${selected:-$(changed_modules)}
+  [ -n "$selected" ] || { echo "No module has uncommitted changes. Name the modules to check, such as space-server/engine." && exit; }
+  echo "Running the linters on $(list $selected) …"
+  with_linters "$selected" compile_selected ''
+  echo "The Java linters found nothing."
+  case "$selected" in *web-ui*) run_tests WebLintersIT ;; esac
+  exit
+fi
 
 install_packages
 start=$(date +%s)
-build
+# System tests and the tests of the commands run the distribution, which depends on nearly all modules.
+distribution=app/cli
+case "$system_tests${selected:-all}" in yes* | all | *app/cli*) ;; *) distribution='' ;; esac
+if [ -n "$mode" ]; then
+  echo "Building Gridspace and its tests, with all linters …"
+  with_linters "$all_modules" compile verify
+else
+  echo "Building what has changed …"
+  selected=${selected:-$all_modules}
+  compile_selected "$distribution" -Dquick || failed "the build" "$logs/build.log"
+fi
 echo "The build took $(($(date +%s) - start)) s."
-rm -rf testing/testkit/target/reports
-# shellcheck disable=SC2086 # an empty $forks must not become an argument
-exec "$JAVA_HOME/bin/java" @testing/testkit/target/test-jvm.args $forks org.gridspace.testkit.queue.TestRun "$@"
+if [ -n "$distribution" ]; then
+  touch app/cli/target/dist/.stamp # keeps the launcher from building again
+  set -- -Dgridspace.test.distribution=true "$@"
+fi
+run_tests "$@"

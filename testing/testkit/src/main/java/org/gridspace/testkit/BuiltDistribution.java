@@ -11,10 +11,11 @@ import java.util.List;
  */
 public final class BuiltDistribution {
     /**
-     * The system property that the test queue sets to indicate that the distribution is built. Under Surefire, a
-     * module's tests run before that.
+     * The system property with which {@code ./gridspace test} indicates that the distribution is up to date. It is not
+     * set if only some modules were built, or under Surefire, which runs a module's tests before the distribution is
+     * built.
      */
-    public static final String IS_BUILT = "gridspace.test.distribution";
+    private static final String IS_BUILT = "gridspace.test.distribution";
 
     /** The directory into which the build puts the distribution. */
     public static final Path FOLDER = SourceCheckout.file("app/cli/target/dist");

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * below.
  */
 class TestSummaryTest {
+    private static final String CORE = "testing/build/core-system-tests.txt";
+
     @TempDir
     private Path checkout;
 
@@ -36,6 +38,13 @@ class TestSummaryTest {
         @Test
         void second() {
             assumeTrue(false, "no browser");
+        }
+    }
+
+    static class PassingIT {
+        @Test
+        void seeds_areSampled() {
+            assertThat(RandomizedTestRuns.runs(10)).isEqualTo(2);
         }
     }
 
@@ -94,6 +103,31 @@ class TestSummaryTest {
     }
 
     @Test
+    void ci_always_runsTheDefaultTestsAndOnlyTheListedSystemTests() throws Exception {
+        write(CORE, "# a comment\n\nTestSummaryTest$PassingIT\n");
+
+        Run run = run(List.of(PassingTest.class, PassingIT.class, FailingIT.class), false, "--ci");
+
+        assertThat(run.output()).contains("PassingIT").endsWith("2 passed, 0 failed, 1 skipped");
+        assertThat(run.exitCode()).isZero();
+    }
+
+    @Test
+    void ci_skippedTestInContinuousIntegration_failsTheRun() throws Exception {
+        write(CORE, "");
+
+        assertThat(run(List.of(PassingTest.class), true, "--ci").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void ci_listedSystemTestIsMissing_isRefused() throws Exception {
+        write(CORE, "RenamedIT");
+
+        assertThat(run(List.of(PassingTest.class), false, "--ci"))
+                .isEqualTo(new Run(2, "gridspace test: there is no test class or module RenamedIT"));
+    }
+
+    @Test
     void processKilled_isAFailureOfItsClass() throws Exception {
         Run run = run(List.of(PassingTest.class, DyingTest.class), false);
 
@@ -130,6 +164,7 @@ class TestSummaryTest {
                     StandardCopyOption.COPY_ATTRIBUTES,
                     StandardCopyOption.REPLACE_EXISTING);
         }
+        write("pom.xml", "<module>space</module>");
         for (String program : List.of("mvn", "apt-get", "apt-cache")) {
             Files.setPosixFilePermissions(
                     write("bin/" + program, "#!/bin/sh\nexit 1\n"), PosixFilePermissions.fromString("rwx------"));

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.testkit.BuiltDistribution;
 
 /**
  * A forked JVM that runs test classes of one module one after another, in the module's directory and with its class
@@ -48,7 +47,6 @@ final class ForkedTestJvm implements AutoCloseable {
             List<String> command = new ArrayList<>();
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(List.of("@" + ARGUMENTS, "-ea", "-Dgridspace.test.reports=" + reports));
-            command.add("-D" + BuiltDistribution.IS_BUILT + "=true");
             command.addAll(options);
             command.addAll(List.of(ForkMain.class.getName(), socket.toString(), reports.toString()));
             var builder = new ProcessBuilder(command)

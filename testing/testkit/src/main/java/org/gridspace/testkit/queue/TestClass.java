@@ -65,7 +65,7 @@ public record TestClass(String module, String name, ConcurrencyRule concurrency)
         }
     }
 
-    /** Returns whether this is a system test, which runs only with {@code --all} or when it is named. */
+    /** Returns whether this is a system test, which does not run by default. */
     public boolean isSystemTest() {
         return name.endsWith("IT");
     }

@@ -33,6 +33,9 @@ public final class TestRun {
      */
     private static final String DURATIONS = "testing/build/durations.txt";
 
+    /** A file with the simple names of the system tests that run with {@code --ci}, one per line. */
+    private static final String CORE_SYSTEM_TESTS = "testing/build/core-system-tests.txt";
+
     private static final double DEFAULT_SECONDS = 2;
     private static final double DEFAULT_SYSTEM_TEST_SECONDS = 20;
 
@@ -65,18 +68,21 @@ public final class TestRun {
     /**
      * Runs the tests of a checkout that has been built, and returns the exit code.
      *
-     * @param arguments {@code --all}, system properties for the tests, and simple class names or module directories
-     * @param isSkipFailure whether a skipped test fails a run with {@code --all}
+     * @param arguments {@code --ci} or {@code --all}, system properties for the tests, and simple class names or module
+     *     directories
+     * @param isSkipFailure whether a skipped test fails a run with {@code --ci} or {@code --all}
      */
     public static int run(Path checkout, List<String> arguments, boolean isSkipFailure, PrintStream out)
             throws IOException, InterruptedException, ExecutionException {
         boolean all = arguments.contains("--all");
+        boolean ci = arguments.contains("--ci");
+        List<String> core = ci ? coreSystemTests(checkout) : List.of();
         List<String> names = arguments.stream()
                 .filter(word -> !word.startsWith("-"))
                 .map(name -> name.replaceFirst("/$", ""))
                 .toList();
         List<TestClass> found = TestClass.findAll(checkout);
-        for (String name : names) {
+        for (String name : Stream.concat(names.stream(), core.stream()).toList()) {
             if (found.stream()
                     .noneMatch(test ->
                             test.simpleName().equals(name) || test.module().equals(name))) {
@@ -86,7 +92,8 @@ public final class TestRun {
         }
         List<TestClass> classes = found.stream()
                 .filter(test -> names.contains(test.simpleName())
-                        || (all || !test.isSystemTest()) && (names.isEmpty() || names.contains(test.module())))
+                        || (all || !test.isSystemTest() || core.contains(test.simpleName()))
+                                && (names.isEmpty() || names.contains(test.module())))
                 .toList();
         List<String> options = Stream.concat(
                         Stream.of("-Dgridspace.test.sample=" + !all),
@@ -95,11 +102,18 @@ public final class TestRun {
         TestReport report = new TestRun(checkout, classes, options, out).runAll();
         out.println("Logs, times and test ids are in " + checkout.resolve(REPORTS));
         report.printOutcomes();
-        if (all && isSkipFailure && report.count(Outcome.SKIPPED) > 0) {
-            out.println("gridspace test: tests were skipped, which is not allowed with --all when CI=true");
+        if ((all || ci) && isSkipFailure && report.count(Outcome.SKIPPED) > 0) {
+            out.println("gridspace test: tests were skipped, which is not allowed with --ci or --all when CI=true");
             return 1;
         }
         return report.count(Outcome.FAILED) == 0 && report.count(Outcome.PASSED) > 0 ? 0 : 1;
+    }
+
+    private static List<String> coreSystemTests(Path checkout) throws IOException {
+        return Files.readAllLines(checkout.resolve(CORE_SYSTEM_TESTS)).stream()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .toList();
     }
 
     private static Map<String, Double> durations(Path file) throws IOException {
