@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import org.gridspace.child.image.Jdk;
 import org.gridspace.disk.Os;
 import org.gridspace.testkit.SourceCheckout;
@@ -17,9 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Builds and runs a copy of the working tree with the newest JDK on this machine. */
 class NewestJdkIT {
-    private static final String COPY_SOURCES =
-            "cd \"$0\" && git ls-files -z -co --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C \"$1\"";
-
     @TempDir
     private Path checkout;
 
@@ -46,11 +42,7 @@ class NewestJdkIT {
     @Timeout(1_800)
     void checkout_onTheNewestJdk_buildsPassesTheTestsOfObjectGraphsAndRendersTheDemo() throws Exception {
         Os.setMode(checkout, "rwxr-xr-x");
-        Process copy = new ProcessBuilder(
-                        List.of("sh", "-c", COPY_SOURCES, SourceCheckout.root().toString(), checkout.toString()))
-                .inheritIO()
-                .start();
-        assertThat(copy.waitFor()).isZero();
+        SourceCheckout.copyTo(checkout);
         leaveBuildOfAnEarlierLayout();
         Path launcher = checkout.resolve("gridspace");
 
