@@ -15,6 +15,8 @@ import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLClassLoader;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,20 +28,23 @@ import javassist.CtClass;
 import javassist.Modifier;
 import javassist.NotFoundException;
 import net.jini.core.entry.Entry;
+import org.gridspace.annotation.PublicApi;
 import org.gridspace.testkit.PreviousRelease;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the client library with that of the previous release, using japicmp. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(1_800) // may have to build the previous release first
 class PreviousApiIT {
-    /** The packages that programs may link to, and the classes that woven bytecode or JVM options name. */
+    /** The packages that programs may link to, and the classes that woven bytecode, JVM options or a manual name. */
     private static final Pattern LINKED_BY_PROGRAMS = Pattern.compile("org\\.gridspace\\.("
             + "(annotation|grid|task|task\\.sync|junit|failure|client|discovery|job)\\.[^.]+"
-            + "|task\\.heap\\.(SharedMemory|Woven|Hollow|HeapObject|BareObject)|weaving\\.Agent)");
+            + "|task\\.heap\\.(SharedMemory|Woven|Hollow|HeapObject|BareObject|HeapFailure(\\$Reason)?)"
+            + "|weaving\\.Agent|keys\\.GridSockets)");
 
     private List<String> previousJars = List.of();
     private List<String> currentJars = List.of();
@@ -67,12 +72,21 @@ class PreviousApiIT {
         assertThat(broken).withFailMessage(() -> report(broken)).isEmpty();
     }
 
-    /** Going back a release removes types, so this shows that the comparison can fail. */
+    /** Shows that the comparison can fail. */
     @Test
-    void comparison_inReverse_findsTheRemovedTypes() {
-        assertThat(incompatible(compare(currentJars, previousJars)))
+    void comparison_withACopyOfTheReleaseThatLacksAType_findsThatType(@TempDir Path folder) throws IOException {
+        Path jar = clientJars(previousJars).get(0).getFile().orElseThrow().toPath();
+        Path copy = Files.copy(jar, folder.resolve(jar.getFileName()));
+        try (FileSystem content = FileSystems.newFileSystem(copy)) {
+            Files.delete(content.getPath("org/gridspace/task/sync/GridMap.class"));
+        }
+        List<String> damaged = previousJars.stream()
+                .map(name -> name.equals(jar.toString()) ? copy.toString() : name)
+                .toList();
+
+        assertThat(incompatible(compare(previousJars, damaged)))
                 .extracting(JApiClass::getFullyQualifiedName)
-                .contains("org.gridspace.annotation.PublicApi");
+                .contains("org.gridspace.task.sync.GridMap");
     }
 
     /** An entry class with different fields never matches, so new data goes into a new entry class. */
@@ -102,13 +116,17 @@ class PreviousApiIT {
         options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
         options.setOldClassPath(oldClassPath);
         options.setNewClassPath(newClassPath);
-        options.getFilters().getIncludes().add((ClassFilter)
-                type -> LINKED_BY_PROGRAMS.matcher(type.getName()).matches() && isAccessible(type));
+        options.getFilters().getIncludes().add((ClassFilter) type -> isLinkedByPrograms(type) && isAccessible(type));
         List<JApiClass> types =
                 new JarArchiveComparator(options).compare(clientJars(oldClassPath), clientJars(newClassPath));
         // The comparator also reports package-private members, which programs cannot link to.
         new OutputFilter(Options.newDefault()).filter(types);
         return types;
+    }
+
+    private static boolean isLinkedByPrograms(CtClass type) {
+        return type.hasAnnotation(PublicApi.class.getName())
+                || LINKED_BY_PROGRAMS.matcher(type.getName()).matches();
     }
 
     /** A public type inside a package-private one is out of a program's reach. */

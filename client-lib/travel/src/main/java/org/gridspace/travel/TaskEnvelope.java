@@ -33,7 +33,7 @@ public record TaskEnvelope(byte[] environment, byte[] constant, byte[] body, boo
     /** The start of the warning about a task that changes its copy of a value. */
     public static final String CHANGE_WARNING = "This task changes ";
 
-    /** Class name prefix, used by masters of release 95a6a2da: the value is the name of the resource that holds it. */
+    /** Class name prefix, used by masters of the previous release: the value is the name of the resource that holds it. */
     public static final char STORED = '/';
 
     private static final int MAGIC = 'G' << 24 | 'P' << 16 | 1 << 8;

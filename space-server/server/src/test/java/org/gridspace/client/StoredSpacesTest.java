@@ -76,7 +76,9 @@ class StoredSpacesTest {
                 "f6e3296b-log",
                 "f6e3296b-snapshot",
                 "95a6a2da-log",
-                "95a6a2da-snapshot"
+                "95a6a2da-snapshot",
+                "f395b423-log",
+                "f395b423-snapshot"
             })
     void directoryOfAKilledHost_opensWhole_alsoAfterTheNextHostWasKilled(String name) throws Exception {
         unpack(name);
@@ -107,7 +109,9 @@ class StoredSpacesTest {
         "f6e3296b-log, data",
         "f6e3296b-log, backup",
         "95a6a2da-snapshot, data",
-        "95a6a2da-log, backup"
+        "95a6a2da-log, backup",
+        "f395b423-snapshot, data",
+        "f395b423-log, backup"
     })
     void anotherSpace_beginsWithWhatAnEarlierReleaseHasLeft(String name, String source) throws Exception {
         unpack(name);

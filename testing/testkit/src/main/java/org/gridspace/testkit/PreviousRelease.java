@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PreviousRelease {
     /** The git commit of the previous release. Update it with each new release. */
-    public static final String COMMIT = "95a6a2dad1e367f2726997496a3f5855fe995bc6";
+    public static final String COMMIT = "f395b42311ac2f148a3d9ecc31722594b896a5e7";
 
-    private static final Path DIST = Path.of("console", "target", "dist");
+    private static final Path DIST = Path.of("app", "cli", "target", "dist");
     private static final int SHOWN_LINES = 25;
 
     private final Path folder;
@@ -115,10 +115,9 @@ public final class PreviousRelease {
                 "-T",
                 "2",
                 "-Dquick",
-                "-Denforcer.skip", // the release requires exactly JDK 17, but also builds on later ones
                 "-Dmaven.test.skip=true",
                 "-pl",
-                "console",
+                "app/cli",
                 "-am",
                 "package");
     }

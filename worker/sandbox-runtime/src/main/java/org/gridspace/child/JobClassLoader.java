@@ -40,7 +40,7 @@ final class JobClassLoader extends URLClassLoader {
 
     private final WithheldAccessReporter withheld;
 
-    /** Null for the jobs of masters of release 95a6a2da. */
+    /** Null for the jobs of masters of the previous release. */
     private final @Nullable TaskDataGuard guard;
 
     private final boolean hasQuorum;

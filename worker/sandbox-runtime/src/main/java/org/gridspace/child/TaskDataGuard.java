@@ -55,7 +55,7 @@ final class TaskDataGuard implements WriteHooks {
     }
 
     /**
-     * Returns the guard of a job, or null if its master is of release 95a6a2da, which authenticates no data.
+     * Returns the guard of a job, or null if its master is of the previous release, which authenticates no data.
      *
      * @param keys the key for task data, followed by the key for named objects if this worker belongs to the job's
      *     owner; null if the job does not trust this worker

@@ -20,7 +20,7 @@ import org.gridspace.travel.allow.SerialStreamFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one shared value that uses Java serialization. Older releases (up to commit {@code 95a6a2da}) replaced
+ * Reads one shared value that uses Java serialization. Releases up to feature level 3 replaced
  * non-serializable objects with stand-ins. This stream reads each stand-in as the class in this package that has the
  * same simple name. Confined to one thread.
  */

@@ -36,12 +36,12 @@ class PreviousCertificatesIT {
     void createGridWithPreviousRelease() throws Exception {
         release = PreviousRelease.classes();
         Path keys = folder.resolve("admin");
-        Class<?> directory = release.loadClass("org.gridspace.keys.KeyFolder");
+        Class<?> directory = release.loadClass("org.gridspace.keys.CredentialsDirectory");
         Class<?> member = release.loadClass("org.gridspace.keys.Member");
         Object first =
                 member.getMethod("parse", String.class).invoke(null, "gridspace://lab/admin?role=admin&owner=admin");
-        Object created = release.loadClass("org.gridspace.tracker.authority.Authority")
-                .getMethod("found", directory, member, Clock.class)
+        Object created = release.loadClass("org.gridspace.tracker.authority.CertificateAuthority")
+                .getMethod("create", directory, member, Clock.class)
                 .invoke(null, directory.getConstructor(Path.class).newInstance(keys), first, Clock.systemUTC());
         previousAdmin = created.getClass().getMethod("own").invoke(created);
         authority = CertificateAuthority.of(MemberCredentials.in(new CredentialsDirectory(keys), Clock.systemUTC()))

@@ -35,9 +35,8 @@ class KeptSpacesIT {
             assertThatThrownBy(() -> own.invoke(in.invoke(null, directory), "render", never, false))
                     .isInstanceOf(InvocationTargetException.class)
                     .cause()
-                    .hasMessage(
-                            directory + ": space " + id + " in it is at level 4, and this release of Gridspace knows"
-                                    + " levels 1 to 3: nothing was changed; start a newer one");
+                    .hasMessage(directory + ": space " + id + " in this directory requires feature level 4, but this"
+                            + " release of Gridspace supports levels 1 to 3. Nothing was changed; use a newer release");
         }
         assertThat(directory.resolve("spaces")).hasContent(before);
     }

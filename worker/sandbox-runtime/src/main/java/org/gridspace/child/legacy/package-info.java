@@ -1,5 +1,5 @@
 /**
- * Runs the tasks that masters of release 95a6a2da send with Java serialization instead of in a
+ * Runs the tasks that masters of the previous release send with Java serialization instead of in a
  * {@link org.gridspace.travel.TaskEnvelope}. Such a master does so for a modular program, and its jar for the task
  * contains every class that the task needs. The worker's sandbox probe uses the same format, and must switch to
  * envelopes when this package is deleted.
