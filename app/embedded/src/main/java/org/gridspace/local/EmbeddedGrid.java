@@ -22,6 +22,7 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.HostedGrid;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.grid.MasterWarmUp;
+import org.gridspace.job.OwnerSecret;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.server.net.ConnectionLimits;
@@ -92,14 +93,15 @@ public final class EmbeddedGrid extends ForwardingGrid {
             List<Path> classPath = WorkerClassPath.find(jars);
             WorkerClassArchive archive =
                     jars.isEmpty() ? WorkerClassArchive.of(classPath).orElse(null) : null;
+            OwnerSecret secret = OwnerSecret.loadOrGenerate(identity);
             SupervisedWorker worker =
-                    started.register(new SupervisedWorker(WorkerCommandLine.of(options, classPath, identity), archive));
+                    started.register(new SupervisedWorker(WorkerCommandLine.of(options, classPath), secret, archive));
             worker.start();
             MasterWarmUp.start();
             SpaceServer space = starting.join();
             worker.serve(space.address());
             HostedGrid grid = started.register(
-                    HostedGrid.withWorkers(new RemoteSpace(space.address(), null, identity), worker::members));
+                    HostedGrid.withWorkers(new RemoteSpace(space.address(), null, identity), secret, worker::members));
             started.commit();
             worker.ready().exceptionally(failure -> {
                 grid.breakOff(noWorker(failure));

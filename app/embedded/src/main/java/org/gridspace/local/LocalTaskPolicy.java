@@ -1,14 +1,11 @@
 package org.gridspace.local;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.gridspace.grid.LocalOptions;
-import org.gridspace.job.OwnerSecret;
-import org.gridspace.keys.Identity;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
@@ -31,10 +28,8 @@ final class LocalTaskPolicy {
     private static final int MAX_WAITING_TASKS = 24;
 
     private final LocalOptions options;
-    private final Identity identity;
 
-    LocalTaskPolicy(LocalOptions options, Identity identity) {
-        this.identity = identity;
+    LocalTaskPolicy(LocalOptions options) {
         this.options = options;
     }
 
@@ -53,11 +48,8 @@ final class LocalTaskPolicy {
         try {
             boolean isIt = directory.equals(SandboxProfile.compile(PolicyFile.parse("tasks.policy", text))
                     .directory());
-            OwnerSecret.load(
-                    OwnerSecret.file(identity)); // without it, a worker would accept anyone's tasks and expose the
-            // directory
             return isIt && SandboxLocation.isReachable(directory) ? text : policy(List.of());
-        } catch (PolicyProblem | IOException e) {
+        } catch (PolicyProblem e) {
             return policy(List.of());
         }
     }

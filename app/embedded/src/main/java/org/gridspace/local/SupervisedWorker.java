@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.job.OwnerSecret;
 import org.gridspace.worker.ParentProtocol;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ final class SupervisedWorker implements AutoCloseable {
             Level.TRACE);
 
     private final List<String> command;
+    private final OwnerSecret secret;
     private final ScheduledExecutorService scheduler =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("gridspace-local-worker"));
     private final Set<String> notices = ConcurrentHashMap.newKeySet();
@@ -71,10 +73,12 @@ final class SupervisedWorker implements AutoCloseable {
     /**
      * Creates a supervisor for {@code command}. Call {@link #start} to run it.
      *
+     * @param secret the secret by which the process recognizes this program's tasks
      * @param archive the class archive of the process, or null for none
      */
-    SupervisedWorker(List<String> command, @Nullable WorkerClassArchive archive) {
+    SupervisedWorker(List<String> command, OwnerSecret secret, @Nullable WorkerClassArchive archive) {
         this.command = List.copyOf(command);
+        this.secret = secret;
         this.archive = archive;
     }
 
@@ -92,6 +96,7 @@ final class SupervisedWorker implements AutoCloseable {
         process = started;
         Thread reader = DaemonThreads.start("gridspace-output-worker", () -> read(started));
         started.onExit().thenAcceptAsync(dead -> onExit(dead, reader), scheduler);
+        send(started, ParentProtocol.secretLine(secret));
         space.thenAccept(address -> send(started, ParentProtocol.spaceLine(address)));
     }
 

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.LocalOptions;
-import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.Timeout;
 import org.gridspace.worker.WorkerConfig;
@@ -51,7 +50,7 @@ final class WorkerCommandLine {
      *
      * @param options also determines what the tasks may do
      */
-    static List<String> of(LocalOptions options, List<Path> classPath, Identity identity) {
+    static List<String> of(LocalOptions options, List<Path> classPath) {
         int slots = Math.min(options.workers(), WorkerConfig.MAX_SLOTS);
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -73,7 +72,7 @@ final class WorkerCommandLine {
         command.addAll(List.of("--slots", Integer.toString(slots), "--alone"));
         Path policy = options.policy();
         if (policy == null) {
-            var rights = new LocalTaskPolicy(options, identity);
+            var rights = new LocalTaskPolicy(options);
             command.addAll(List.of(
                     "--memory",
                     Long.toString(slots * rights.slotMemoryBytes()),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.gridspace.grid.LocalOptions;
-import org.gridspace.keys.Identity;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
@@ -12,8 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class LocalTaskPolicyTest {
     private static SandboxProfile profile(LocalOptions options) throws Exception {
-        return SandboxProfile.compile(
-                PolicyFile.parse("own", new LocalTaskPolicy(options, Identity.ANONYMOUS).policy()));
+        return SandboxProfile.compile(PolicyFile.parse("own", new LocalTaskPolicy(options).policy()));
     }
 
     @Test

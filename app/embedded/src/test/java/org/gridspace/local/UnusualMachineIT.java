@@ -15,6 +15,7 @@ import java.util.logging.StreamHandler;
 import org.gridspace.disk.Os;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.local.programs.ClosedFolder;
+import org.gridspace.local.programs.Isolation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,26 +35,16 @@ class UnusualMachineIT {
         Os.setMode(root, "rwxr-xr-x");
         Path temporary = Os.setMode(Files.createDirectory(root.resolve("tmp")), "rwxr-xr-x");
         Path closed = Os.setMode(Files.createDirectory(root.resolve("closed")), "rwx------");
-        Path output = root.resolve("output");
-        Process program = new ProcessBuilder(
-                        Os.java(Path.of(System.getProperty("java.home"))).toString(),
-                        "-XX:TieredStopAtLevel=1",
+        ProcessBuilder program = program(
+                        Path.of(System.getProperty("java.home")),
+                        System.getProperty("java.class.path"),
                         "-Djava.io.tmpdir=" + temporary,
                         "-Xlog:class+load:file=" + root.resolve("classes"),
-                        "-cp",
-                        System.getProperty("java.class.path"),
                         ClosedFolder.class.getName())
-                .directory(Files.createDirectory(closed.resolve("project")).toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(program.waitFor(3, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            program.destroyForcibly();
-        }
+                .directory(Files.createDirectory(closed.resolve("project")).toFile());
 
-        List<String> lines = Files.readAllLines(output);
+        List<String> lines = outputOf(program);
+
         assertThat(lines).containsSubsequence("isolated true", "NoSuchFileException", "still isolated true");
         assertThat(lines).noneMatch(line -> line.contains("SEVERE"));
         assertThat(lines)
@@ -64,6 +55,20 @@ class UnusualMachineIT {
                 .as("the program has started no lookup service and no discovery")
                 .anyMatch(line -> line.contains("SpaceServer"))
                 .noneMatch(line -> line.contains(".reggie.") || line.contains("TrackerDiscovery"));
+    }
+
+    @Test
+    void local_homeThatCannotBeWritten_runsTasksWithoutAWarning() throws Exception {
+        Path home = Files.createFile(root.resolve("file")).resolve("home"); // not even root can create it
+        ProcessBuilder program = program(
+                Path.of(System.getProperty("java.home")),
+                System.getProperty("java.class.path"),
+                "-Duser.home=" + home,
+                Isolation.class.getName());
+        program.environment().put("GRIDSPACE_DIR", home.resolve(".gridspace").toString());
+        program.environment().put("XDG_CACHE_HOME", home.resolve(".cache").toString());
+
+        assertThat(outputOf(program)).containsExactly("isolated true", "isolated false");
     }
 
     @Test
@@ -89,5 +94,27 @@ class UnusualMachineIT {
                 .singleElement()
                 .asString()
                 .contains("level os instead of full", "security manager", "remove");
+    }
+
+    private static ProcessBuilder program(Path jdk, String classPath, String... arguments) {
+        var program = new ProcessBuilder(Os.java(jdk).toString(), "-XX:TieredStopAtLevel=1", "-cp", classPath);
+        program.command().addAll(List.of(arguments));
+        program.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")); // Java prints them
+        return program;
+    }
+
+    private List<String> outputOf(ProcessBuilder program) throws Exception {
+        Path output = root.resolve("output");
+        Process process = program.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+        return Files.readAllLines(output).stream()
+                .filter(line -> !line.startsWith("SLF4J")) // the class path of the tests has no provider
+                .toList();
     }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import net.jini.space.JavaSpace05;
 import org.gridspace.client.RemoteSpace;
@@ -55,17 +56,18 @@ final class ConnectedGrid implements HostedGrid {
     /**
      * Creates a grid for a space.
      *
+     * @param secret identifies this program to its owner's workers, or is null if there is none
      * @param workers lists the workers, or is null if tasks run only in this process
      * @param shippingMode how to ship code to the workers
      */
     ConnectedGrid(
             RemoteSpace space,
             SpaceClient client,
+            @Nullable OwnerSecret secret,
             BiConsumer<String, ClassLoader> onCode,
             @Nullable WorkerDirectory workers,
             ProgramTravel shippingMode) {
         this.space = space;
-        OwnerSecret secret = secret(client.identity());
         this.heaps = new NamedHeapRegistry(client.identity(), secret);
         this.synchronizers = new NamedSynchronizers(space, heaps);
         this.names = new NamedSharedObjects(space, heaps);
@@ -144,8 +146,18 @@ final class ConnectedGrid implements HostedGrid {
     }
 
     static ConnectedGrid connect(RemoteSpace space, WorkerDirectory workers, ProgramTravel travel) {
+        return connect(space, ConnectedGrid::secret, workers, travel);
+    }
+
+    static ConnectedGrid connect(
+            RemoteSpace space,
+            Function<Identity, @Nullable OwnerSecret> secrets,
+            WorkerDirectory workers,
+            ProgramTravel travel) {
         try {
-            return new ConnectedGrid(space, space.client(), (code, program) -> {}, workers, travel);
+            SpaceClient client = space.client();
+            return new ConnectedGrid(
+                    space, client, secrets.apply(client.identity()), (code, program) -> {}, workers, travel);
         } catch (RemoteException e) {
             throw new GridUnavailable("the space was found but cannot be reached: " + e.getMessage(), e);
         }

@@ -6,10 +6,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.job.OwnerSecret;
 
 /**
  * A {@link Grid} with additional operations for the code that starts and runs the grid's workers, such as failing all
@@ -33,12 +35,13 @@ public interface HostedGrid extends Grid {
      * Returns the grid of the given space, whose workers report to this program instead of a tracker.
      *
      * @param space the space of the grid
+     * @param secret the secret that this program has given to the workers
      * @param workers supplies the descriptions of the workers that are currently running
      * @return the connected grid
      * @throws GridUnavailable if the space cannot be reached
      */
-    static HostedGrid withWorkers(RemoteSpace space, Supplier<List<MemberInfo>> workers) {
-        return ConnectedGrid.connect(space, workers::get, ProgramTravel.LOCAL);
+    static HostedGrid withWorkers(RemoteSpace space, OwnerSecret secret, Supplier<List<MemberInfo>> workers) {
+        return ConnectedGrid.connect(space, identity -> secret, workers::get, ProgramTravel.LOCAL);
     }
 
     /**
@@ -52,7 +55,9 @@ public interface HostedGrid extends Grid {
      */
     static HostedGrid around(RemoteSpace space, BiConsumer<String, ClassLoader> onCode) {
         try {
-            return new ConnectedGrid(space, space.client(), onCode, null, ProgramTravel.NEAR);
+            SpaceClient client = space.client();
+            OwnerSecret secret = OwnerSecret.loadOrGenerate(client.identity());
+            return new ConnectedGrid(space, client, secret, onCode, null, ProgramTravel.NEAR);
         } catch (RemoteException e) {
             throw new GridUnavailable("cannot reach the space: " + e.getMessage(), e);
         }

@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.UUID;
 import org.gridspace.annotation.Internal;
 import org.gridspace.disk.Os;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * A per-user secret with which a worker recognizes the jobs of its own user. It consists of 32 random bytes in
  * {@code ~/.gridspace/local}, readable only by that user.
  *
- * <p>The secret never leaves the process. Entries carry only HMAC-SHA256 codes that cover everything that determines
+ * <p>The secret never crosses a network. Entries carry only HMAC-SHA256 codes that cover everything that determines
  * what is run, so a code seen in the space cannot be reused for another task or job. Immutable and thread-safe.
  */
 @Internal
@@ -81,6 +82,36 @@ public final class OwnerSecret {
         }
     }
 
+    /**
+     * Returns the secret for a grid that belongs to this program. If the identity's file cannot be read or created, for
+     * example in a read-only container, the result is a new secret that exists only in memory.
+     */
+    public static OwnerSecret loadOrGenerate(Identity identity) {
+        try {
+            return load(file(identity));
+        } catch (IOException e) {
+            System.getLogger(OwnerSecret.class.getName())
+                    .log(System.Logger.Level.DEBUG, "Cannot load the owner secret; using a temporary one", e);
+            return new OwnerSecret(randomBytes());
+        }
+    }
+
+    /** Returns the secret that {@link #encode} has encoded. */
+    public static OwnerSecret decode(String text) {
+        return new OwnerSecret(HexFormat.of().parseHex(text));
+    }
+
+    /** Returns the secret itself as text, to be passed to a child process through a pipe. */
+    public String encode() {
+        return HexFormat.of().formatHex(key.bytes());
+    }
+
+    private static byte[] randomBytes() {
+        byte[] secret = new byte[BYTES];
+        new SecureRandom().nextBytes(secret);
+        return secret;
+    }
+
     private static byte[] read(Path file) throws IOException {
         if (!Os.hasAtMostPermissions(file, PrivateFiles.mode(file), LinkOption.NOFOLLOW_LINKS)) {
             throw new FileSystemException(file.toString(), null, "the file is readable by users other than its owner");
@@ -100,12 +131,10 @@ public final class OwnerSecret {
         if (!Files.isDirectory(folder)) {
             Files.createDirectories(folder, Os.mode(folder, "rwx------"));
         }
-        byte[] secret = new byte[BYTES];
-        new SecureRandom().nextBytes(secret);
         Path fresh = folder.resolve(".local-" + UUID.randomUUID());
         Files.createFile(fresh, Os.mode(folder, "rw-------"));
         try {
-            Files.write(fresh, secret);
+            Files.write(fresh, randomBytes());
             Files.createLink(file, fresh);
         } catch (FileAlreadyExistsException e) {
             // another process created it first

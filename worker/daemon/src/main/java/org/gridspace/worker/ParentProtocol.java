@@ -13,13 +13,15 @@ import java.util.StringJoiner;
 import java.util.UUID;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.job.OwnerSecret;
 
 /**
  * Encodes the text lines that a program exchanges with a worker process that it has started, so that they need no
- * tracker. The program writes the address of its space to the worker's standard input, and the worker prints its
- * description whenever that changes. A line consists of a keyword and form-encoded words. Stateless.
+ * tracker. The program writes its owner secret and then the address of its space to the worker's standard input, and the
+ * worker prints its description whenever that changes. A line consists of a keyword and form-encoded words. Stateless.
  */
 public final class ParentProtocol {
+    private static final String SECRET = "SECRET ";
     private static final String SPACE = "SPACE ";
     private static final String MEMBER = "MEMBER ";
 
@@ -27,6 +29,18 @@ public final class ParentProtocol {
     private static final int MEMBER_WORDS = 3;
 
     private ParentProtocol() {}
+
+    /** Returns the line that gives the program's secret to the worker. It must be the first line. */
+    public static String secretLine(OwnerSecret secret) {
+        return SECRET + secret.encode();
+    }
+
+    /** Returns the secret in a line, or empty if the line is of another kind. */
+    static Optional<OwnerSecret> secret(String line) {
+        return line.startsWith(SECRET)
+                ? Optional.of(OwnerSecret.decode(line.substring(SECRET.length())))
+                : Optional.empty();
+    }
 
     /** Returns the line that names the space from which the worker takes tasks. */
     public static String spaceLine(SpaceAddress space) {

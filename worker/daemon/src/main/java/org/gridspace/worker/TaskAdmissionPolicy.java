@@ -48,15 +48,15 @@ final class TaskAdmissionPolicy {
     static TaskAdmissionPolicy at(SandboxLevel level, boolean held, List<String> missing, WorkerConfig config) {
         OwnerSecret secret = null;
         try {
-            secret = OwnerSecret.load(config.secret());
+            secret = config.loadSecret();
         } catch (IOException e) {
             LOG.log(Level.WARNING, unreadable(config.secret(), e));
         }
-        boolean acceptsUntrusted = held && areUntrustedAccepted(level, config, secret);
+        boolean acceptsUntrusted = held && areUntrustedAccepted(level, config);
         String more = missing.isEmpty() ? "" : "; why the level is not higher: " + String.join("; ", missing);
         if (acceptsUntrusted) {
             LOG.log(Level.INFO, "Sandbox level " + level + ": accepting tasks from all users");
-        } else if (config.alone() && secret != null) {
+        } else if (config.alone()) {
             LOG.log(Level.INFO, "Sandbox level " + level + ": accepting only this user's own tasks" + more);
         } else {
             LOG.log(
@@ -84,14 +84,14 @@ final class TaskAdmissionPolicy {
     static TaskAdmissionPolicy quietly(SandboxLevel level, boolean held, WorkerConfig config) {
         OwnerSecret secret = null;
         try {
-            secret = OwnerSecret.load(config.secret());
+            secret = config.loadSecret();
         } catch (IOException e) {
             LOG.log(
                     Level.DEBUG,
                     "Cannot read the owner secret; no job is recognized as this user's own",
                     e); // reported at startup
         }
-        boolean acceptsUntrusted = held && areUntrustedAccepted(level, config, secret);
+        boolean acceptsUntrusted = held && areUntrustedAccepted(level, config);
         return new TaskAdmissionPolicy(strongestDemandMet(level), acceptsUntrusted, config.alone(), secret);
     }
 
@@ -104,8 +104,8 @@ final class TaskAdmissionPolicy {
     }
 
     /** A program's private worker can read that program's files, so it does not accept tasks of other users. */
-    private static boolean areUntrustedAccepted(SandboxLevel level, WorkerConfig config, @Nullable OwnerSecret secret) {
-        return !(config.alone() && secret != null) && (level == SandboxLevel.FULL || config.sandbox() != null);
+    private static boolean areUntrustedAccepted(SandboxLevel level, WorkerConfig config) {
+        return !config.alone() && (level == SandboxLevel.FULL || config.sandbox() != null);
     }
 
     /** Returns a message that explains the effect of an unreadable secret file and how to fix it. */

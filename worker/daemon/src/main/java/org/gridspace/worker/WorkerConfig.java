@@ -1,5 +1,6 @@
 package org.gridspace.worker;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.gridspace.discovery.GridNetwork;
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param memory the maximum memory of all sandbox processes together, in bytes. If it is too small for all slots, the
  *     number of slots is reduced and a warning is logged at startup.
  * @param rights the text of a policy to use instead of the file, or null to use the file
- * @param alone whether the worker serves only the program that started it, in which case it does not warn about
- *     refusing other users' tasks
+ * @param programSecret the secret of the program that started the worker to serve only that program, or null for any
+ *     other worker. It replaces the file.
  * @param lending the terms on which the machine is made available
  */
 public record WorkerConfig(
@@ -43,7 +44,7 @@ public record WorkerConfig(
         boolean isHoldFixed,
         long memory,
         @Nullable String rights,
-        boolean alone,
+        @Nullable OwnerSecret programSecret,
         MachineSharingSettings lending) {
     /** Maximum number of slots of one worker. */
     public static final int MAX_SLOTS = 512;
@@ -87,7 +88,7 @@ public record WorkerConfig(
                 false,
                 MachineMemory.threeQuarters(),
                 null,
-                false,
+                null,
                 MachineSharingSettings.STANDARD);
     }
 
@@ -103,56 +104,69 @@ public record WorkerConfig(
                 isHoldFixed,
                 memory,
                 rights,
-                alone,
+                programSecret,
                 lending);
     }
 
     /** Returns a copy with the given number of slots. */
     public WorkerConfig withSlots(int count) {
         return new WorkerConfig(
-                network, policy, count, sandbox, secret, hold, isHoldFixed, memory, rights, alone, lending);
+                network, policy, count, sandbox, secret, hold, isHoldFixed, memory, rights, programSecret, lending);
     }
 
     /** Returns a copy with the given sandbox level. */
     public WorkerConfig withSandbox(@Nullable SandboxLevel level) {
         return new WorkerConfig(
-                network, policy, slots, level, secret, hold, isHoldFixed, memory, rights, alone, lending);
+                network, policy, slots, level, secret, hold, isHoldFixed, memory, rights, programSecret, lending);
     }
 
     /** Returns a copy with the given file for the user's secret. */
     public WorkerConfig withSecret(Path file) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, file, hold, isHoldFixed, memory, rights, alone, lending);
+                network, policy, slots, sandbox, file, hold, isHoldFixed, memory, rights, programSecret, lending);
     }
 
     /** Returns a copy in which all task leases have the given duration. */
     public WorkerConfig withHold(Duration duration) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, duration, true, memory, rights, alone, lending);
+                network, policy, slots, sandbox, secret, duration, true, memory, rights, programSecret, lending);
     }
 
     /** Returns a copy with the given memory limit for all sandbox processes together, in bytes. */
     public WorkerConfig withMemory(long bytes) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, hold, isHoldFixed, bytes, rights, alone, lending);
+                network, policy, slots, sandbox, secret, hold, isHoldFixed, bytes, rights, programSecret, lending);
     }
 
     /** Returns a copy for a worker that serves only the program that starts it. */
-    public WorkerConfig forOneProgram() {
+    public WorkerConfig forOneProgram(OwnerSecret its) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, true, lending);
+                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, its, lending);
     }
 
     /** Returns a copy that uses the given policy text instead of a policy file. */
     public WorkerConfig withRights(String text) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, text, alone, lending);
+                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, text, programSecret, lending);
     }
 
     /** Returns a copy with the given lending terms. */
     public WorkerConfig withLending(MachineSharingSettings terms) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, alone, terms);
+                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, programSecret, terms);
+    }
+
+    /**
+     * Returns whether the worker serves only the program that started it, in which case it does not warn about refusing
+     * other users' tasks.
+     */
+    public boolean alone() {
+        return programSecret != null;
+    }
+
+    /** Returns the secret by which the worker recognizes its owner's tasks. */
+    OwnerSecret loadSecret() throws IOException {
+        return programSecret != null ? programSecret : OwnerSecret.load(secret);
     }
 
     /**
@@ -162,7 +176,7 @@ public record WorkerConfig(
     TaskLeasePolicy leasePolicy(SandboxProfile profile) {
         boolean isContained =
                 profile.hosts().isEmpty() && profile.paths().stream().noneMatch(GrantedPath::writable);
-        return new TaskLeasePolicy(hold.toMillis(), !isHoldFixed && isContained && !alone, System::nanoTime);
+        return new TaskLeasePolicy(hold.toMillis(), !isHoldFixed && isContained && !alone(), System::nanoTime);
     }
 
     /**

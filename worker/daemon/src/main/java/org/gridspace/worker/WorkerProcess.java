@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ import org.gridspace.common.DurationParser;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.disk.Os;
+import org.gridspace.job.OwnerSecret;
 import org.gridspace.policy.PolicyLocator;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.worker.sandbox.SandboxLevel;
@@ -67,10 +69,11 @@ public final class WorkerProcess {
     }
 
     private static int run(String[] args, PrintStream out, PrintStream err) throws InterruptedException {
+        var in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         Arguments arguments;
         try {
-            arguments = Arguments.parse(args);
-        } catch (IllegalArgumentException e) {
+            arguments = Arguments.parse(args, in);
+        } catch (IllegalArgumentException | IOException e) {
             err.println(e.getMessage());
             return 2;
         }
@@ -100,8 +103,10 @@ public final class WorkerProcess {
                         },
                         "gridspace-worker-end"));
         if (arguments.untilEof() || config.alone()) {
-            readInput(address -> space.complete(
-                    new RemoteSpace(address, null, config.network().identity())));
+            readInput(
+                    in,
+                    address -> space.complete(
+                            new RemoteSpace(address, null, config.network().identity())));
         }
         node.awaitRegistered(REGISTRATION);
         out.println("READY worker " + node.id() + " " + node.address());
@@ -122,9 +127,9 @@ public final class WorkerProcess {
     }
 
     /** Passes on the space that the parent process names, and exits at the end of the input. */
-    private static void readInput(Consumer<SpaceAddress> onSpace) {
+    private static void readInput(BufferedReader in, Consumer<SpaceAddress> onSpace) {
         DaemonThreads.start("gridspace-parent-watch", () -> {
-            try (var in = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
+            try (in) {
                 for (String line = in.readLine(); line != null; line = in.readLine()) {
                     ParentProtocol.space(line).ifPresent(onSpace);
                 }
@@ -137,7 +142,7 @@ public final class WorkerProcess {
 
     private record Arguments(
             WorkerConfig config, boolean untilEof, @Nullable String missingFileNotice) {
-        static Arguments parse(String[] args) {
+        static Arguments parse(String[] args, BufferedReader in) throws IOException {
             List<TrackerAddress> trackers = new ArrayList<>();
             Path policy = null;
             String rights = null;
@@ -181,8 +186,14 @@ public final class WorkerProcess {
                 config = config.withMemory(config.memory() * config.slots());
             }
             config = rights == null ? config : config.withRights(rights);
-            config = alone ? config.forOneProgram() : config;
+            config = alone ? config.forOneProgram(readSecret(in)) : config;
             return new Arguments(config, untilEof, notice);
+        }
+
+        private static OwnerSecret readSecret(BufferedReader in) throws IOException {
+            return Optional.ofNullable(in.readLine())
+                    .flatMap(ParentProtocol::secret)
+                    .orElseThrow(() -> new IOException("--alone requires the program's secret on standard input"));
         }
 
         private static String value(String[] args, int i) {

@@ -150,8 +150,7 @@ public final class Sandbox implements AutoCloseable {
      * @param level the required sandbox level
      */
     public Sandbox openForJdk(SandboxProfile profile, SandboxLevel level, Jdk jdk) throws PolicyProblem, IOException {
-        SandboxImage image = SandboxImage.of(jdk, SystemTools.isRoot())
-                .orElseThrow(() -> new SandboxUnavailableException("cannot build a runtime image from " + jdk.home()));
+        SandboxImage image = SandboxImage.of(jdk, SystemTools.isRoot());
         return open(
                 profile,
                 level,

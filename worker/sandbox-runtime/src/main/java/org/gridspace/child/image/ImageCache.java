@@ -2,8 +2,8 @@ package org.gridspace.child.image;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.gridspace.disk.UserFolder;
 
 /**
@@ -13,25 +13,25 @@ import org.gridspace.disk.UserFolder;
 final class ImageCache {
     private ImageCache() {}
 
-    /** Returns the image for the given classes and Java installation, or empty if it cannot be stored. */
-    static Optional<SandboxImage> image(Jdk jdk, SandboxRuntimeClasses classes, boolean worldReadable)
-            throws IOException {
+    /**
+     * Returns the image for the given classes and Java installation.
+     *
+     * @throws IOException if the image cannot be stored
+     */
+    static SandboxImage image(Jdk jdk, SandboxRuntimeClasses classes, boolean worldReadable) throws IOException {
         String key = jdk.build() + "-" + classes.fingerprint();
         Path home = directory(worldReadable).resolve(key.replaceAll("[^A-Za-z0-9.+-]", "_"));
-        Optional<SandboxImage> image = SandboxImage.at(home, jdk, classes);
-        if (image.isEmpty()) {
-            try {
+        try {
+            if (!ImageBuilder.isCurrent(home, jdk, classes)) {
                 BuildLock.buildIfAbsent(
                         home.resolveSibling(home.getFileName() + ".lock"),
                         () -> ImageBuilder.isCurrent(home, jdk, classes),
                         () -> ImageBuilder.build(jdk, home, classes));
-                image = SandboxImage.at(home, jdk, classes);
-            } catch (IOException e) {
-                System.getLogger(ImageCache.class.getName())
-                        .log(System.Logger.Level.WARNING, "Cannot build a runtime image in " + home, e);
             }
+            return SandboxImage.at(home, jdk, classes).orElseThrow(() -> new NoSuchFileException(home.toString()));
+        } catch (IOException e) {
+            throw new IOException("cannot build a runtime image in " + home + ": " + e, e);
         }
-        return image;
     }
 
     private static Path directory(boolean worldReadable) {

@@ -53,11 +53,8 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
             }
         }
         try {
-            Optional<SandboxImage> cached = ImageCache.image(jdk, classes, worldReadable);
-            if (cached.isPresent()) {
-                return cached.get();
-            }
-        } catch (SecurityException e) { // A worker that runs under a security manager may not write to the cache.
+            return ImageCache.image(jdk, classes, worldReadable);
+        } catch (IOException | SecurityException e) { // a read-only home directory, or a security manager
             System.getLogger(SandboxImage.class.getName())
                     .log(
                             System.Logger.Level.DEBUG,
@@ -69,11 +66,12 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
     }
 
     /**
-     * Finds or builds an image for another local Java installation. Returns empty if the image cannot be stored.
+     * Finds or builds an image for another local Java installation.
      *
      * @param worldReadable see {@link #find}
+     * @throws IOException if the image cannot be stored
      */
-    public static Optional<SandboxImage> of(Jdk jdk, boolean worldReadable) throws IOException {
+    public static SandboxImage of(Jdk jdk, boolean worldReadable) throws IOException {
         return ImageCache.image(jdk, SandboxRuntimeClasses.collect(), worldReadable);
     }
 
@@ -110,6 +108,9 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
 
     private static SandboxImage unarchived(Path folder, Jdk jdk, SandboxRuntimeClasses classes) throws IOException {
         ImageBuilder.writeJars(folder, classes);
+        for (String jar : List.of(CHILD_JAR, CODEC)) {
+            Os.setMode(folder.resolve(jar), "rw-r--r--"); // regardless of the umask
+        }
         return new SandboxImage(folder, jdk.home(), false);
     }
 
