@@ -4,6 +4,8 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
@@ -20,7 +22,10 @@ final class JvmOptions {
      * Name of the worker's system property that lists additional JVM options for sandbox processes, separated by
      * spaces.
      */
-    private static final String PROPERTY = "gridspace.sandbox.jvm-options";
+    static final String PROPERTY = "gridspace.sandbox.jvm-options";
+
+    /** A later option does not override one of these, because the JVM refuses to start with two collectors. */
+    private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(G1|Z|Shenandoah|Parallel|Epsilon)GC");
 
     private JvmOptions() {}
 
@@ -76,9 +81,13 @@ final class JvmOptions {
         return options;
     }
 
-    private static List<String> operatorsOptions() {
-        String options = System.getProperty(PROPERTY, "").strip();
-        return options.isEmpty() ? List.of() : List.of(options.split("\\s+"));
+    /** Returns the options in {@link #PROPERTY}, except for those that select a garbage collector. */
+    static List<String> operatorsOptions() {
+        String options = System.getProperty(PROPERTY, "");
+        return Stream.of(options.split("\\s+"))
+                .filter(option ->
+                        !option.isEmpty() && !COLLECTOR.matcher(option).matches())
+                .toList();
     }
 
     /**

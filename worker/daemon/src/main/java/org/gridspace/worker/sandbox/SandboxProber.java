@@ -162,13 +162,10 @@ final class SandboxProber {
 
     /** Returns a one-line reason why a process could not be started or probed. */
     static String explain(SandboxLevel level, IOException e) {
-        String said = e.getCause() instanceof SandboxProcessDiedException died
-                        && !died.lastOutput().isEmpty()
-                ? died.lastOutput().get(died.lastOutput().size() - 1)
-                : String.valueOf(e.getMessage());
-        if (!level.isolated()) {
-            return said;
-        }
-        return BubblewrapDiagnostics.explain(said);
+        List<String> output = e.getCause() instanceof SandboxProcessDiedException died ? died.lastOutput() : List.of();
+        List<String> lines = output.isEmpty() ? List.of(String.valueOf(e.getMessage())) : output;
+        String last = lines.get(lines.size() - 1);
+        return JvmStartDiagnostics.explain(lines, JvmOptions.operatorsOptions())
+                .orElseGet(() -> level.isolated() ? BubblewrapDiagnostics.explain(last) : last);
     }
 }

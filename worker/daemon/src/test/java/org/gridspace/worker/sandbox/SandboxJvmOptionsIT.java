@@ -1,10 +1,15 @@
 package org.gridspace.worker.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.Serializable;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junitpioneer.jupiter.ClearSystemProperty;
 import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** Tests the JVM options that an operator configures for a worker's sandboxes. */
@@ -35,6 +40,33 @@ class SandboxJvmOptionsIT {
             assertThat(seen[1]).isLessThan(1L << 30);
         } finally {
             sandboxes.close();
+        }
+    }
+
+    @Test
+    @SetSystemProperty(key = "gridspace.sandbox.jvm-options", value = "-XX:+UseG1GC -XX:+UseZGC")
+    void options_selectAnotherCollector_theSandboxStarts() throws Exception {
+        try (var sandboxes = new SandboxRule("20s", "20s", "");
+                SandboxProcess sandboxProcess = sandboxes.at(SandboxLevel.OS).borrow()) {
+            assertThat(sandboxProcess.respondsToPing()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-XX:+NoSuchOption, Unrecognized VM option",
+        "-Xms9g, Initial heap size",
+        "--add-modules=absent, Module absent not found"
+    })
+    @ClearSystemProperty(key = "gridspace.sandbox.jvm-options") // restores it afterwards
+    void options_thatTheJvmRefuses_areReportedWithItsComplaint(String option, String complaint) {
+        assumeTrue(SandboxRule.hasBubblewrap(), "bubblewrap is not installed");
+        System.setProperty("gridspace.sandbox.jvm-options", option);
+        try (var sandboxes = new SandboxRule("20s", "20s", "")) {
+            assertThatThrownBy(() -> sandboxes.at(SandboxLevel.OS))
+                    .isInstanceOf(SandboxUnavailableException.class)
+                    .hasMessageContainingAll(complaint, "gridspace.sandbox.jvm-options", option)
+                    .hasMessageNotContaining("bubblewrap");
         }
     }
 }
