@@ -104,7 +104,7 @@ final class JvmOptions {
      * Returns the options that enable the security manager, or that suppress warnings about operations that older Java
      * versions allowed.
      */
-    private static List<String> guard(SecurityMode guard, int java) {
+    static List<String> guard(SecurityMode guard, int java) {
         List<String> options = new ArrayList<>();
         options.add("-Djava.security.manager=" + (guard == SecurityMode.NONE ? "disallow" : "allow"));
         if (java >= 18 && guard == SecurityMode.ALL) {
@@ -112,6 +112,9 @@ final class JvmOptions {
         }
         if (java >= 24) {
             options.addAll(List.of("--illegal-native-access=allow", "--sun-misc-unsafe-memory-access=allow"));
+        }
+        if (java >= 26) {
+            options.add("--enable-final-field-mutation=ALL-UNNAMED");
         }
         return options;
     }
