@@ -3,15 +3,21 @@ package org.gridspace.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
+import java.util.stream.Stream;
 import org.gridspace.disk.Os;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.local.programs.ClosedFolder;
@@ -58,6 +64,27 @@ class UnusualMachineIT {
     }
 
     @Test
+    void local_jdkAndLibrariesInAPrivateFolder_isIsolatedWithoutAWarning() throws Exception {
+        Path closed = Os.setMode(Files.createDirectory(root.resolve("closed")), "rwx------");
+        Path ownJdk = Path.of(System.getProperty("java.home"));
+        Path jdk = Files.createDirectory(closed.resolve("jdk"));
+        for (String part : List.of("bin", "conf", "lib", "release")) {
+            copy(ownJdk.resolve(part), jdk.resolve(part));
+        }
+        var classPath = new StringJoiner(File.pathSeparator);
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            Path library = Files.createTempDirectory(closed, "library")
+                    .resolve(Path.of(entry).getFileName());
+            classPath.add(copy(Path.of(entry), library).toString());
+        }
+        ProcessBuilder program = program(
+                        jdk, classPath.toString(), "-Djava.io.tmpdir=" + closed, Isolation.class.getName())
+                .directory(closed.toFile());
+
+        assertThat(outputOf(program)).containsExactly("isolated true", "isolated false");
+    }
+
+    @Test
     void local_homeThatCannotBeWritten_runsTasksWithoutAWarning() throws Exception {
         Path home = Files.createFile(root.resolve("file")).resolve("home"); // not even root can create it
         ProcessBuilder program = program(
@@ -94,6 +121,18 @@ class UnusualMachineIT {
                 .singleElement()
                 .asString()
                 .contains("level os instead of full", "security manager", "remove");
+    }
+
+    /** Copies a file or a tree, if it exists, and replaces symbolic links with their targets. */
+    private static Path copy(Path from, Path to) throws IOException {
+        if (Files.exists(from)) {
+            try (Stream<Path> files = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
+                for (Path file : files.filter(Files::exists).toList()) {
+                    Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+                }
+            }
+        }
+        return to;
     }
 
     private static ProcessBuilder program(Path jdk, String classPath, String... arguments) {
