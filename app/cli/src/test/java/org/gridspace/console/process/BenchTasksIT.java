@@ -2,6 +2,8 @@ package org.gridspace.console.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,17 +43,34 @@ class BenchTasksIT {
                 .containsPattern("stream, sandbox of worker-2, peak MB +[0-9]");
     }
 
-    /** Returns the report, after checking that it has a value for each row. */
+    /** Returns the report, after checking that it and the JSON file have the values of each row. */
     private String bench(String... rows) throws Exception {
+        Path json = folder.resolve("results.json");
         String[] arguments = Stream.concat(
-                        Stream.of("bench", "--quick", "--size=0.01", "--with=gridspace,threads"), Stream.of(rows))
+                        Stream.of("bench", "--quick", "--size=0.01", "--with=gridspace,threads", "--json=" + json),
+                        Stream.of(rows))
                 .toArray(String[]::new);
         try (Launched run = Launched.gridspaceIn(folder, List.of(ShortLivedJvm.SANDBOXES), arguments)) {
             assertThat(run.awaitExit(Launched.LONGEST)).as("%s", run.err()).isZero();
             String report = String.join("\n", run.out());
             assertThat(report).doesNotContain("not available", "missing");
             assertThat(rows).allSatisfy(row -> assertThat(report).containsPattern("(?m)^" + row + ", .*  [0-9]"));
+            JsonNode metrics = new ObjectMapper().readTree(json.toFile()).get("metrics");
+            Stream.of(rows)
+                    .filter(row -> !row.equals("start") && !row.equals("new-program"))
+                    .forEach(row -> assertProcessorTime(row, report, metrics));
             return report;
         }
+    }
+
+    private static void assertProcessorTime(String row, String report, JsonNode metrics) {
+        String figure = row.equals("map") ? "processor µs/element" : "processor µs/task";
+        assertThat(report).containsPattern("(?m)^" + row + ", " + figure + " +[0-9]");
+        assertThat(metrics)
+                .filteredOn(metric -> metric.get("work").asText().equals(row)
+                        && metric.get("figure").asText().equals(figure))
+                .singleElement()
+                .satisfies(metric ->
+                        assertThat(metric.at("/rounds/gridspace/0").asDouble()).isPositive());
     }
 }

@@ -1,14 +1,12 @@
 package org.gridspace.benchmarks.grid;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.process.ChildProcess;
@@ -23,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ContestantRun {
     private static final String PROGRAM = "program";
-    private static final String VALUES = "values";
-    private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(8);
     private static final int PROBE_ROUND_TRIPS = 5;
 
     private final PeerName name;
@@ -114,37 +110,40 @@ final class ContestantRun {
             }
         }
         if (row == TaskRow.DELAY) {
-            requireDelay(running);
+            requireDelay(session, running);
         }
         if (!isWarm && (row.isWarm() || row == TaskRow.DELAY)) {
-            request(running, "warm-up", TaskRow.TRIVIAL.count(percent));
+            WorkloadRun.start(session, running, "warm-up", TaskRow.TRIVIAL.count(percent))
+                    .nextValues();
             isWarm = true;
         }
         if (isWarm) {
             session.awaitIdle();
         }
+        WorkloadRun workload = WorkloadRun.start(session, running, row.text(), row.count(percent));
         if (row == TaskRow.STREAM) {
-            measureStream(running, session);
+            measureStream(workload, session);
         } else {
-            record(row, request(running, row.text(), row.count(percent)));
+            record(row, workload.nextValues());
+            recordCpuTime(row, workload);
             isWarm |= row == TaskRow.TRIVIAL;
         }
     }
 
     /** Checks that no connection bypasses the proxy. A round trip must cross it four times, via the space. */
-    private static void requireDelay(ChildProcess program) throws IOException, InterruptedException {
-        double millis = request(program, TaskRow.ROUND_TRIP.text(), PROBE_ROUND_TRIPS)[0] / 1_000;
+    private static void requireDelay(Session session, ChildProcess program) throws IOException, InterruptedException {
+        WorkloadRun probe = WorkloadRun.start(session, program, TaskRow.ROUND_TRIP.text(), PROBE_ROUND_TRIPS);
+        double millis = probe.nextValues()[0] / 1_000;
         if (millis < 4 * GridspaceContestant.DELAY.toMillis()) {
             throw new IOException("a task took only " + Math.round(millis) + " ms, so it bypassed the delaying proxy");
         }
     }
 
-    private void measureStream(ChildProcess running, Session session) throws IOException, InterruptedException {
+    private void measureStream(WorkloadRun workload, Session session) throws IOException, InterruptedException {
         String row = TaskRow.STREAM.text();
-        running.send(row + " " + TaskRow.STREAM.count(percent));
         List<Double> rates = new ArrayList<>();
         Map<String, Double> halfway = Map.of();
-        for (double[] reply = reply(running); reply.length > 0; reply = reply(running)) {
+        for (double[] reply = workload.nextValues(); reply.length > 0; reply = workload.nextValues()) {
             rates.add(reply[0]);
             progress.accept(String.format(Locale.ROOT, "%s, part %d: %.0f task/s", row, rates.size(), reply[0]));
             if (rates.size() == TaskWorkloads.STREAM_INTERVALS / 2) {
@@ -152,6 +151,7 @@ final class ContestantRun {
             }
         }
         record(TaskRow.STREAM, steadiness(rates));
+        recordCpuTime(TaskRow.STREAM, workload);
         for (int i = 0; i < rates.size(); i++) {
             results.add(row + ", part " + (i + 1), name, Map.of(MeasuredQuantity.TASKS, rates.get(i)));
         }
@@ -179,23 +179,6 @@ final class ContestantRun {
         return secondsSince(start);
     }
 
-    private static double[] request(ChildProcess program, String workload, int count)
-            throws IOException, InterruptedException {
-        program.send(workload + " " + count);
-        return reply(program);
-    }
-
-    private static double[] reply(ChildProcess program) throws IOException, InterruptedException {
-        String reply = program.answer(REPLY_TIMEOUT);
-        if (!reply.startsWith(VALUES)) {
-            throw new IOException(reply);
-        }
-        return Stream.of(reply.split(" "))
-                .skip(1)
-                .mapToDouble(Double::parseDouble)
-                .toArray();
-    }
-
     private void record(TaskRow row, double... values) {
         Map<MeasuredQuantity, Double> figures = new EnumMap<>(MeasuredQuantity.class);
         for (int i = 0; i < values.length; i++) {
@@ -208,6 +191,12 @@ final class ContestantRun {
                 row.text(),
                 values[0],
                 row.quantities().get(0).text()));
+    }
+
+    private void recordCpuTime(TaskRow row, WorkloadRun workload) {
+        MeasuredQuantity quantity =
+                row == TaskRow.MAP ? MeasuredQuantity.PROCESSOR_PER_ELEMENT : MeasuredQuantity.PROCESSOR_PER_TASK;
+        results.add(row.text(), name, Map.of(quantity, workload.cpuMicrosPerTask()));
     }
 
     private void recordFailure(TaskRow row, IOException cause) {

@@ -66,14 +66,23 @@ final class Session implements AutoCloseable {
         }
     }
 
+    /**
+     * Samples the CPU time of the processes and of all that they have started, such as sandboxes.
+     *
+     * @throws IOException if there are no processes, or on systems other than Linux
+     */
+    CpuTimeSample cpuTime() throws IOException {
+        return CpuTimeSample.ofTrees(
+                processes.values().stream().map(ChildProcess::pid).toList());
+    }
+
     /** Waits for at most two seconds until the processes are almost idle. Does not wait on systems other than Linux. */
     void awaitIdle() {
-        List<Long> pids = processes.values().stream().map(ChildProcess::pid).toList();
         try {
             for (int i = 0; i < MAX_SAMPLES; i++) {
-                CpuTimeSample before = CpuTimeSample.ofTrees(pids);
+                CpuTimeSample before = cpuTime();
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SAMPLE_MILLIS));
-                if (CpuTimeSample.ofTrees(pids).millisSince(before) < IDLE_CPU_MILLIS) {
+                if (cpuTime().millisSince(before) < IDLE_CPU_MILLIS) {
                     return;
                 }
             }

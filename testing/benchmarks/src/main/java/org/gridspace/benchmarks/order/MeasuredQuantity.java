@@ -50,6 +50,10 @@ public enum MeasuredQuantity {
     CORE("% of a core", false),
     /** CPU time of all servers and clients per call, in microseconds. */
     PROCESSOR_EACH("processor µs/op", false),
+    /** CPU time of all processes of a grid and its program per task, in microseconds. */
+    PROCESSOR_PER_TASK("processor µs/task", false),
+    /** CPU time of all processes of a grid and its program per mapped element, in microseconds. */
+    PROCESSOR_PER_ELEMENT("processor µs/element", false),
     /** Requests to the server per call. */
     REQUESTS("requests/op", false),
     /** The number of operations that a process has performed. */

@@ -20,10 +20,17 @@ import java.util.stream.Stream;
 public final class CpuTimeSample {
     private static final double NANOS_PER_MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
+    /** A process's total is the sum of its user and system time, each rounded down to a hundredth of a second. */
+    private static final long TOTAL_ERROR_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final Map<Path, Long> nanos;
 
-    private CpuTimeSample(Map<Path, Long> nanos) {
+    /** The total of each process, by the directory that lists its threads. Includes the threads that have exited. */
+    private final Map<Path, Long> totalNanos;
+
+    private CpuTimeSample(Map<Path, Long> nanos, Map<Path, Long> totalNanos) {
         this.nanos = Map.copyOf(nanos);
+        this.totalNanos = Map.copyOf(totalNanos);
     }
 
     /** Samples a process and its descendants. */
@@ -45,7 +52,7 @@ public final class CpuTimeSample {
         Map<Path, Long> nanos = threads(
                 ProcessHandle.current().descendants().map(ProcessHandle::pid).toList());
         nanos.keySet().removeIf(thread -> !isCompiler(thread));
-        return new CpuTimeSample(nanos);
+        return new CpuTimeSample(nanos, Map.of());
     }
 
     private static boolean isCompiler(Path thread) {
@@ -62,13 +69,23 @@ public final class CpuTimeSample {
         if (nanos.isEmpty()) {
             throw new IOException("cannot read CPU times from /proc");
         }
-        return new CpuTimeSample(nanos);
+        Map<Path, Long> totalNanos = new HashMap<>();
+        for (long pid : pids) {
+            ProcessHandle.of(pid)
+                    .flatMap(process -> process.info().totalCpuDuration())
+                    .ifPresent(total -> totalNanos.put(threadDirectory(pid), total.toNanos()));
+        }
+        return new CpuTimeSample(nanos, totalNanos);
+    }
+
+    private static Path threadDirectory(long pid) {
+        return Path.of("/proc", Long.toString(pid), "task");
     }
 
     private static Map<Path, Long> threads(Collection<Long> pids) throws IOException {
         Map<Path, Long> nanos = new HashMap<>();
         for (long pid : pids) {
-            try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc", pid + "", "task"))) {
+            try (DirectoryStream<Path> threads = Files.newDirectoryStream(threadDirectory(pid))) {
                 for (Path thread : threads) {
                     read(thread, nanos);
                 }
@@ -91,14 +108,17 @@ public final class CpuTimeSample {
     }
 
     /**
-     * Returns the CPU time used since an earlier sample, in milliseconds. Threads that have exited in between are not
-     * counted.
+     * Returns the CPU time used since an earlier sample, in milliseconds. Threads that have exited in between are
+     * counted with an error of up to 40 ms per process. Processes that have exited are not counted.
      */
     public double millisSince(CpuTimeSample earlier) {
-        long sum = 0;
-        for (Map.Entry<Path, Long> thread : nanos.entrySet()) {
-            sum += thread.getValue() - earlier.nanos.getOrDefault(thread.getKey(), 0L);
-        }
-        return sum / NANOS_PER_MILLI;
+        Map<Path, Long> byProcess = new HashMap<>();
+        nanos.forEach((thread, used) ->
+                byProcess.merge(thread.getParent(), used - earlier.nanos.getOrDefault(thread, 0L), Long::sum));
+        totalNanos.forEach((process, total) -> byProcess.merge(
+                process,
+                Math.max(0, total - earlier.totalNanos.getOrDefault(process, 0L) - TOTAL_ERROR_NANOS),
+                Math::max));
+        return byProcess.values().stream().mapToLong(Long::longValue).sum() / NANOS_PER_MILLI;
     }
 }

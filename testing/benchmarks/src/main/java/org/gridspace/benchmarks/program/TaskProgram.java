@@ -15,10 +15,33 @@ import java.util.concurrent.LinkedBlockingQueue;
  * and answers each with {@code @values} and the measured numbers. A workload may print {@code @values} several times. After a
  * failure, the program prints {@code @failed} and the reason. It exits when standard input is closed, even in the middle
  * of a workload.
+ *
+ * <p>A workload prints {@code @measuring} before each measured part, and {@code @measured} with the number of tasks or
+ * elements after it. Each time it then waits for a line, so that the benchmark process can sample the CPU time.
  */
 public final class TaskProgram {
     private static final String END = "";
     private static final long EXIT_MILLIS = 4_000;
+
+    /** Reports the start and the end of each measured part, and waits for the line that lets the workload continue. */
+    private record PartReporter(BlockingQueue<String> requests, PrintStream out) implements TaskWorkloads.PartListener {
+        @Override
+        public void start() throws InterruptedException {
+            report("@measuring");
+        }
+
+        @Override
+        public void end(long count) throws InterruptedException {
+            report("@measured " + count);
+        }
+
+        private void report(String line) throws InterruptedException {
+            out.println(line);
+            if (requests.take().equals(END)) {
+                throw new InterruptedException("standard input is closed");
+            }
+        }
+    }
 
     private TaskProgram() {}
 
@@ -34,7 +57,7 @@ public final class TaskProgram {
             long seven = 7;
             TaskWorkloads.check(system.submit(() -> seven * seven).get() == 49, 0);
             out.println("@ready");
-            var workloads = new TaskWorkloads(system, values -> reply(values, out));
+            var workloads = new TaskWorkloads(system, values -> reply(values, out), new PartReporter(requests, out));
             for (String request = requests.take(); !request.equals(END); request = requests.take()) {
                 int space = request.indexOf(' ');
                 workloads.run(request.substring(0, space), Integer.parseInt(request.substring(space + 1)));

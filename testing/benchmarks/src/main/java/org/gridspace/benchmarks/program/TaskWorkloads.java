@@ -43,10 +43,25 @@ public final class TaskWorkloads {
 
     private final TaskSystem system;
     private final Consumer<double[]> replies;
+    private final PartListener parts;
 
-    TaskWorkloads(TaskSystem system, Consumer<double[]> replies) {
+    /** Is told of each measured part of a workload. Warm-ups and baselines are outside these parts. */
+    interface PartListener {
+        void start() throws InterruptedException;
+
+        /** Ends a part that has run {@code count} tasks or elements. */
+        void end(long count) throws InterruptedException;
+    }
+
+    /** The measured part of a workload, which returns its measurement. */
+    private interface Part {
+        double run() throws InterruptedException, ExecutionException;
+    }
+
+    TaskWorkloads(TaskSystem system, Consumer<double[]> replies, PartListener parts) {
         this.system = system;
         this.replies = replies;
+        this.parts = parts;
     }
 
     /**
@@ -66,17 +81,26 @@ public final class TaskWorkloads {
             case "captured" -> largeInput(count, false);
             case "broadcast" -> largeInput(count, true);
             case "results" -> largeResults(count);
-            case "chain" -> chain(count);
+            case "chain" -> reply(measured(count, () -> timeChain(count)));
             case "stream" -> stream(count);
             case "delay" -> busy(count);
             default -> throw new IllegalArgumentException("unknown workload " + workload);
         }
     }
 
+    /** Runs a part with {@code count} tasks or elements, whose CPU time the benchmark process measures. */
+    private double measured(long count, Part part) throws InterruptedException, ExecutionException {
+        parts.start();
+        double value = part.run();
+        parts.end(count);
+        return value;
+    }
+
     /** Submits trivial tasks, then reads their results, and returns the tasks per second. */
     private double burst(int count) throws InterruptedException, ExecutionException {
-        return count
-                / time(system, count, count, n -> () -> (long) n * n, (value, n) -> check(value == (long) n * n, n));
+        IntFunction<Task<Long>> tasks = n -> () -> (long) n * n;
+        ObjIntConsumer<Long> results = (value, n) -> check(value == (long) n * n, n);
+        return count / measured(count, () -> time(system, count, count, tasks, results));
     }
 
     private double bestBurst(int count) throws InterruptedException, ExecutionException {
@@ -96,7 +120,11 @@ public final class TaskWorkloads {
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
             timeRoundTrips(count);
         }
-        reply(timeRoundTrips(count));
+        parts.start();
+        double[] micros = timeRoundTrips(count);
+        parts.end(micros.length);
+        Arrays.sort(micros);
+        reply(micros[micros.length / 2], micros[micros.length * 99 / 100]);
     }
 
     private double[] timeRoundTrips(int count) throws InterruptedException, ExecutionException {
@@ -108,15 +136,16 @@ public final class TaskWorkloads {
             check(system.submit(() -> n * n).get() == n * n, n);
             micros[done] = 1e6 * secondsSince(before);
         }
-        Arrays.sort(micros, 0, done);
-        return new double[] {micros[done / 2], micros[done * 99 / 100]};
+        return Arrays.copyOf(micros, done);
     }
 
     /** Replies with the longest time in milliseconds until all quick tasks were done, over positions of the long task. */
     private void straggler(int count) throws InterruptedException, ExecutionException {
         long blockedNanos = count * STRAGGLER_NANOS_PER_TASK;
         double worstSeconds = 0;
-        for (int position : new int[] {0, count / 10, count / 2, count - count / 10 - 1}) {
+        int[] positions = {0, count / 10, count / 2, count - count / 10 - 1};
+        parts.start();
+        for (int position : positions) {
             List<Future<Long>> quick = new ArrayList<>();
             List<Future<Long>> slow = new ArrayList<>();
             long start = System.nanoTime();
@@ -133,25 +162,22 @@ public final class TaskWorkloads {
             worstSeconds = Math.max(worstSeconds, secondsSince(start));
             check(slow.get(0).get() == blockedNanos, position);
         }
+        parts.end(positions.length * (count + 1));
         reply(1e3 * worstSeconds);
     }
 
     /** Replies with the speed in percent of a thread pool that has just run the same tasks. */
     private void compute(int count, int iterations) throws InterruptedException, ExecutionException {
-        double baseline;
-        try (var threads = new ThreadPoolSystem()) {
-            baseline = timeSpinning(threads, count, iterations);
-        }
-        reply(100 * baseline / timeSpinning(system, count, iterations));
-    }
-
-    private static double timeSpinning(TaskSystem on, int count, int iterations)
-            throws InterruptedException, ExecutionException {
         long[] expected = expectedSpins(iterations);
         IntFunction<Task<Long>> tasks = n -> () -> Kernels.spin(n % SEEDS, iterations);
         ObjIntConsumer<Long> results = (value, n) -> check(value == expected[n % SEEDS], n);
-        time(on, count / WARM_UP_SHARE, count, tasks, results);
-        return time(on, count, count, tasks, results);
+        double baseline;
+        try (var threads = new ThreadPoolSystem()) {
+            time(threads, count / WARM_UP_SHARE, count, tasks, results);
+            baseline = time(threads, count, count, tasks, results);
+        }
+        time(system, count / WARM_UP_SHARE, count, tasks, results);
+        reply(100 * baseline / measured(count, () -> time(system, count, count, tasks, results)));
     }
 
     /** Replies with the percentage of the time that the workers spent in tasks of 1 ms, and the tasks per second. */
@@ -166,18 +192,18 @@ public final class TaskWorkloads {
         };
         time(system, count / WARM_UP_SHARE, count, tasks, results);
         busyNanos.set(0);
-        double seconds = time(system, count, count, tasks, results);
+        double seconds = measured(count, () -> time(system, count, count, tasks, results));
         reply(100 * (busyNanos.get() / 1e9) / WORKERS / seconds, count / seconds);
     }
 
     /** Replies with the speed in percent of a parallel stream that has just done the same, and the seconds. */
-    private void map(int count) {
+    private void map(int count) throws InterruptedException, ExecutionException {
         int iterations = Math.max(1, iterationsPerMilli() / 1_000);
         double baseline;
         try (var threads = new ThreadPoolSystem()) {
             baseline = timeMapping(threads, count, iterations);
         }
-        double seconds = timeMapping(system, count, iterations);
+        double seconds = measured(count, () -> timeMapping(system, count, iterations));
         reply(100 * baseline / seconds, seconds);
     }
 
@@ -199,6 +225,11 @@ public final class TaskWorkloads {
         double[] data = new SplittableRandom()
                 .doubles((long) Kernels.SLICES * Kernels.SLICE_LENGTH)
                 .toArray();
+        reply(measured(count, () -> timeLargeInput(data, count, isBroadcast)));
+    }
+
+    private double timeLargeInput(double[] data, int count, boolean isBroadcast)
+            throws InterruptedException, ExecutionException {
         ObjIntConsumer<Double> results = (value, n) -> check(value == Kernels.sliceSum(data, n), n);
         long start = System.nanoTime();
         if (isBroadcast) {
@@ -206,20 +237,18 @@ public final class TaskWorkloads {
         } else {
             time(system, count, LARGE_TASKS_IN_FLIGHT, n -> () -> Kernels.sliceSum(data, n), results);
         }
-        reply(secondsSince(start));
+        return secondsSince(start);
     }
 
     /** No two results have a value in common, so a system cannot save work by comparing their content. */
     private void largeResults(int count) throws InterruptedException, ExecutionException {
-        reply(time(
-                system,
-                count,
-                count,
-                n -> () -> Kernels.ramp((long) n * RESULT_LENGTH, RESULT_LENGTH),
-                (values, n) -> check(Kernels.isRamp(values, (long) n * RESULT_LENGTH, RESULT_LENGTH), n)));
+        IntFunction<Task<double[]>> tasks = n -> () -> Kernels.ramp((long) n * RESULT_LENGTH, RESULT_LENGTH);
+        ObjIntConsumer<double[]> results =
+                (values, n) -> check(Kernels.isRamp(values, (long) n * RESULT_LENGTH, RESULT_LENGTH), n);
+        reply(measured(count, () -> time(system, count, count, tasks, results)));
     }
 
-    private void chain(int count) throws InterruptedException, ExecutionException {
+    private double timeChain(int count) throws InterruptedException, ExecutionException {
         double[] link = Kernels.ramp(0, LINK_LENGTH);
         long start = System.nanoTime();
         for (int n = 0; n < count; n++) {
@@ -227,15 +256,16 @@ public final class TaskWorkloads {
             link = system.submit(() -> Kernels.plusOne(previous)).get();
             check(Kernels.isRamp(link, n + 1L, LINK_LENGTH), n);
         }
-        reply(secondsSince(start));
+        return secondsSince(start);
     }
 
     /** Replies with the tasks per second after each interval, and without a value when all results are checked. */
-    private void stream(int count) {
+    private void stream(int count) throws InterruptedException {
         int interval = count / STREAM_INTERVALS;
         int total = interval * STREAM_INTERVALS;
         var seen = new BitSet(total);
         var done = new AtomicInteger();
+        parts.start();
         var start = new AtomicLong(System.nanoTime());
         system.streamSquares(total, square -> {
             int n = (int) Math.sqrt((double) square);
@@ -245,6 +275,7 @@ public final class TaskWorkloads {
                 reply(interval / secondsSince(start.getAndSet(System.nanoTime())));
             }
         });
+        parts.end(total);
         check(done.get() == total, seen.nextClearBit(0));
         reply();
     }

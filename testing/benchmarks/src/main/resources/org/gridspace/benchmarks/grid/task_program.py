@@ -21,6 +21,8 @@ ROUND_TRIP_SECONDS = 5
 WARM_UP_SHARE = 20
 EXIT_SECONDS = 4
 
+requests = queue.Queue()
+
 
 def square(n):
     return n * n
@@ -116,10 +118,29 @@ def seconds_since(start):
     return time.monotonic() - start
 
 
+def report(*words):
+    print(*words, flush=True)
+    if requests.get() is None:
+        raise EOFError("standard input is closed")
+
+
+def start_part():
+    """Starts a measured part, and returns the time."""
+    report("@measuring")
+    return time.monotonic()
+
+
+def end_part(start, count):
+    """Ends a measured part with count tasks, and returns its seconds."""
+    seconds = seconds_since(start)
+    report("@measured", count)
+    return seconds
+
+
 def burst(grid, count):
-    start = time.monotonic()
+    start = start_part()
     check(grid.map(square, count) == [n * n for n in range(count)])
-    return [count / seconds_since(start)]
+    return [count / end_part(start, count)]
 
 
 def best_burst(grid, count):
@@ -130,11 +151,12 @@ def best_burst(grid, count):
 
 
 def round_trips(grid, count):
-    start, micros = time.monotonic(), []
+    start, micros = start_part(), []
     while len(micros) < count and seconds_since(start) < ROUND_TRIP_SECONDS:
         n, before = len(micros), time.monotonic()
         check(grid.call(square, n) == n * n)
         micros.append(1e6 * seconds_since(before))
+    end_part(start, len(micros))
     micros.sort()
     return [micros[len(micros) // 2], micros[len(micros) * 99 // 100]]
 
@@ -153,9 +175,9 @@ def compute(grid, count, millis):
     values = [spin(seed, iterations) for seed in range(SEEDS)]
     expected = [values[n % SEEDS] for n in range(count)]
     check(grid.map(spin, count // WARM_UP_SHARE, iterations=iterations) == expected[:count // WARM_UP_SHARE])
-    start = time.monotonic()
+    start = start_part()
     check(grid.map(spin, count, iterations=iterations) == expected)
-    return [100 * baseline / seconds_since(start)]
+    return [100 * baseline / end_part(start, count)]
 
 
 def load_numpy(grid):
@@ -167,31 +189,31 @@ def load_numpy(grid):
 
 def large_input(grid, count, is_broadcast):
     data = load_numpy(grid).random.default_rng().random(SLICES * SLICE_LENGTH)
-    start = time.monotonic()
+    start = start_part()
     if is_broadcast:
         sums = grid.map(slice_sum, count, data=grid.broadcast(data))
     else:
         sums = grid.map(lambda n: slice_sum(n, data), count)
     check(all(abs(sums[n] - slice_sum(n, data)) < 1e-6 for n in range(count)))
-    return [seconds_since(start)]
+    return [end_part(start, count)]
 
 
 def large_results(grid, count):
     load_numpy(grid)
     first_sum = RESULT_LENGTH * (RESULT_LENGTH - 1) // 2
-    start = time.monotonic()
+    start = start_part()
     check([values.sum() for values in grid.map(ramp, count)] == [first_sum + n * RESULT_LENGTH**2 for n in range(count)])
-    return [seconds_since(start)]
+    return [end_part(start, count)]
 
 
 def chain(grid, count):
     load_numpy(grid)
     first = link = ramp(0, LINK_LENGTH)
-    start = time.monotonic()
+    start = start_part()
     for n in range(count):
         link = grid.call(plus_one, link)
         check((link == first + (n + 1)).all())
-    return [seconds_since(start)]
+    return [end_part(start, count)]
 
 
 WORKLOADS = {
@@ -208,7 +230,7 @@ WORKLOADS = {
 }
 
 
-def read_requests(requests):
+def read_requests():
     """Queues the lines of standard input. After the last one, the process exits even in the middle of a workload."""
     with open(os.dup(0)) as lines:  # a thread that blocks in sys.stdin would make the interpreter's exit fail
         for line in lines:
@@ -219,8 +241,7 @@ def read_requests(requests):
 
 
 def main(system, mode):
-    requests = queue.Queue()
-    threading.Thread(target=read_requests, args=[requests], daemon=True).start()
+    threading.Thread(target=read_requests, daemon=True).start()
     grid = {"dask": Dask, "ray": Ray}[system](None if mode in ("own", "serve") else mode)
     try:
         if mode != "serve":

@@ -1,13 +1,18 @@
 package org.gridspace.benchmarks.program;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TaskWorkloadsTest {
@@ -57,6 +62,75 @@ class TaskWorkloadsTest {
         public void close() {}
     }
 
+    /** Runs tasks in the caller's thread, and compares the reported size of each part with the work done in it. */
+    private static final class CountingSystem implements TaskSystem, TaskWorkloads.PartListener {
+        private final List<Long> parts = new ArrayList<>();
+        private long done;
+
+        @Override
+        public void start() {
+            done = 0;
+        }
+
+        @Override
+        public void end(long count) {
+            assertThat(count).isEqualTo(done);
+            parts.add(count);
+        }
+
+        @Override
+        public <T> Future<T> submit(Task<T> task) {
+            done++;
+            var future = new FutureTask<>(task);
+            future.run();
+            return future;
+        }
+
+        @Override
+        public IntFunction<Task<Double>> broadcast(double[] data) {
+            return slice -> () -> Kernels.sliceSum(data, slice);
+        }
+
+        @Override
+        public long mapAndReduce(int count, int seeds, int iterations) {
+            done += count;
+            return LongStream.range(0, count)
+                    .map(n -> Kernels.spin(n % seeds, iterations))
+                    .sum();
+        }
+
+        @Override
+        public void streamSquares(int count, LongConsumer results) {
+            done += count;
+            LongStream.range(0, count).forEach(n -> results.accept(n * n));
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    /** With 20 tasks, the workloads that warm up run at least one task for that. */
+    @ParameterizedTest
+    @CsvSource({
+        "first-tasks, 20",
+        "trivial, 20",
+        "round-trip, 20",
+        "1ms, 20",
+        "straggler, 84",
+        "map, 20",
+        "captured, 20",
+        "broadcast, 20",
+        "results, 20",
+        "chain, 20",
+        "stream, 20",
+        "delay, 20"
+    })
+    void run_anyWorkload_reportsMeasuredPartsWithoutTheWarmUp(String workload, long tasks) throws Exception {
+        var system = new CountingSystem();
+        new TaskWorkloads(system, values -> {}, system).run(workload, 20);
+        assertThat(system.parts).containsOnly(tasks);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -75,7 +149,7 @@ class TaskWorkloadsTest {
                 "delay"
             })
     void run_withAWrongResult_fails(String workload) {
-        var workloads = new TaskWorkloads(new FaultySystem(), values -> {});
+        var workloads = new TaskWorkloads(new FaultySystem(), values -> {}, new CountingSystem());
         assertThatIllegalStateException()
                 .isThrownBy(() -> workloads.run(workload, 10))
                 .withMessageContaining("WRONG RESULT");
