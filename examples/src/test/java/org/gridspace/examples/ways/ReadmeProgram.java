@@ -28,6 +28,11 @@ final class ReadmeProgram {
 
     private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final String LOCAL = "Grid.local(2)";
+    private static final String MAP = "pool.map(";
+    private static final String SUBMIT = """
+            long side = 7;
+            if (pool.submit(() -> side * side).join() != 49) throw new AssertionError("wrong result of submit");
+            """;
 
     private final Path folder;
     private final String source;
@@ -66,6 +71,12 @@ final class ReadmeProgram {
     /** Returns a variant of the program that connects to the grid whose address is its first argument. */
     ReadmeProgram connecting() {
         return new ReadmeProgram(folder, source.replace(LOCAL, "Grid.connect(args[0])"), jars);
+    }
+
+    /** Returns a variant of the program that also runs a task with {@code submit}, and fails if its result is wrong. */
+    ReadmeProgram alsoSubmitting() {
+        assertThat(source).containsOnlyOnce(MAP);
+        return withSource(source.replace(MAP, SUBMIT + MAP));
     }
 
     /** Returns a different program with the same libraries. Its class must also be named {@code Squares}. */

@@ -20,7 +20,8 @@ import org.springframework.boot.loader.launch.JarLauncher;
 
 /**
  * Starts the README's program in all common ways, both with an embedded grid and on an existing grid. It must print the
- * output that the README shows and nothing else, such as messages from libraries.
+ * output that the README shows and nothing else, such as messages from libraries. The program uses
+ * {@code map}, so the test adds a call of {@code submit}.
  */
 class WaysToStartIT {
     private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
@@ -34,7 +35,7 @@ class WaysToStartIT {
 
     @BeforeAll
     static void start() throws IOException {
-        program = ReadmeProgram.read(folder);
+        program = ReadmeProgram.read(folder).alsoSubmitting();
         EmbeddedGrid started = EmbeddedGrid.start(1);
         grid = started;
         address = started.uri();

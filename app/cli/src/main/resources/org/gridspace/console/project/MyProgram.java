@@ -1,11 +1,10 @@
 package myprogram;
 
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
-import org.gridspace.grid.GridFuture;
 
-/** Counts primes on a grid: splits the work into tasks, which run on any free worker, and adds up the results. */
+/** Counts primes on a grid: the grid groups the numbers into tasks, which run on any free worker. */
 public class MyProgram {
     public static void main(String[] args) {
         String uri = System.getProperty("gridspace.uri"); // set by "gridspace run"
@@ -16,8 +15,12 @@ public class MyProgram {
 
     static long countPrimes(Grid grid, int limit) {
         try (GridExecutor pool = grid.executor("my-program")) {
-            Stream<GridFuture<Long>> done = pool.submitAll(Range.below(limit).map(range -> () -> range.countPrimes()));
-            return done.mapToLong(GridFuture::join).sum();
+            var numbers = IntStream.range(0, limit).boxed();
+            return pool.map(numbers, number -> isPrime(number) ? 1L : 0L).reduce(0L, Long::sum);
         }
+    }
+
+    static boolean isPrime(int number) {
+        return number > 1 && IntStream.rangeClosed(2, (int) Math.sqrt(number)).noneMatch(i -> number % i == 0);
     }
 }

@@ -3,7 +3,7 @@ package myprogram;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A unit of work: the numbers between {@code from} (inclusive) and {@code to} (exclusive). */
+/** A unit of work for {@link MasterWorker}: the numbers between {@code from} (inclusive) and {@code to} (exclusive). */
 record Range(int from, int to) {
     /** The end marker, which tells workers to stop. */
     static final Range END = new Range(0, 0);
@@ -17,10 +17,6 @@ record Range(int from, int to) {
     }
 
     long countPrimes() {
-        return IntStream.range(from, to).filter(Range::isPrime).count();
-    }
-
-    private static boolean isPrime(int number) {
-        return number > 1 && IntStream.rangeClosed(2, (int) Math.sqrt(number)).noneMatch(i -> number % i == 0);
+        return IntStream.range(from, to).filter(MyProgram::isPrime).count();
     }
 }
