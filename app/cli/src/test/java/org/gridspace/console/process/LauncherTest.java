@@ -76,6 +76,19 @@ class LauncherTest {
         assertThat(started.contains("--enable-final-field-mutation")).isEqualTo(version >= 26);
     }
 
+    /** Java 17.0.10 and 21.0.2 reject an experimental option even with {@code IgnoreUnrecognizedVMOptions}. */
+    @Test
+    void node_javaWithExperimentalHeapTrimming_starts() throws IOException {
+        Path home = java(21);
+        script(home.resolve("bin/java"), """
+                case "$*" in
+                  *-XX:+UnlockExperimentalVMOptions*-XX:TrimNativeHeapInterval=*) echo "Started with trimming" ;;
+                  *-XX:TrimNativeHeapInterval=*) echo "VM option 'TrimNativeHeapInterval' is experimental" ;;
+                esac""");
+
+        assertThat(launch("node", home, Map.of())).startsWith("Started with trimming");
+    }
+
     @Test
     void javaHome_comesBeforeThePath_unlessItIsTooOld() throws IOException {
         assertThat(launch(java(17), Map.of("JAVA_HOME", java(25).toString()))).startsWith("Java 25:");
