@@ -14,19 +14,22 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks that links in the documentation, and page names in comments, refer to something that exists. */
+/** Checks that links in the documentation, and page names in sources and packaging files, refer to something that exists. */
 class DocumentationTest {
     private static final Path ROOT = SourceCheckout.root();
     private static final Set<String> MADE_BY_TOOLS = Set.of("target", "node_modules", ".git");
+    private static final List<String> SOURCE_ENDINGS =
+            List.of(".java", ".policy", "pom.xml", ".sh", "gridspace", "gridspace.cmd");
     private static final Pattern NAMED_PAGE = Pattern.compile("\\bdocs/[\\w/-]+(\\.md)?");
 
     @Test
     void links_onEveryPage_leadSomewhere() throws IOException {
-        assertThat(files(".md").stream()
+        assertThat(pages().stream()
                         .map(Page::of)
                         .flatMap(page -> page.links()
                                 .filter(link -> !page.leadsSomewhere(link))
@@ -45,7 +48,7 @@ class DocumentationTest {
                 page.links().map(page::target).forEach(next::add);
             }
         }
-        assertThat(files(".md"))
+        assertThat(pages())
                 .filteredOn(file -> file.startsWith(ROOT.resolve("docs")))
                 .isNotEmpty()
                 .isSubsetOf(reached);
@@ -54,7 +57,7 @@ class DocumentationTest {
     @Test
     void pages_namedInTheSources_areThere() throws IOException {
         List<String> missing = new ArrayList<>();
-        for (Path file : files(".java", ".policy", "pom.xml")) {
+        for (Path file : files(DocumentationTest::isSourceOrPackaging)) {
             NAMED_PAGE
                     .matcher(Files.readString(file))
                     .results()
@@ -65,8 +68,17 @@ class DocumentationTest {
         assertThat(missing).isEmpty();
     }
 
-    /** Returns all files in this repository whose names end with one of the given suffixes. */
-    private static List<Path> files(String... endings) throws IOException {
+    private static boolean isSourceOrPackaging(Path file) {
+        return file.startsWith(ROOT.resolve("packaging"))
+                || SOURCE_ENDINGS.stream().anyMatch(file.toString()::endsWith);
+    }
+
+    private static List<Path> pages() throws IOException {
+        return files(file -> file.toString().endsWith(".md"));
+    }
+
+    /** Returns all files in this repository that match a filter. */
+    private static List<Path> files(Predicate<Path> filter) throws IOException {
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
             @Override
@@ -78,7 +90,7 @@ class DocumentationTest {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (List.of(endings).stream().anyMatch(file.toString()::endsWith)) {
+                if (filter.test(file)) {
                     found.add(file);
                 }
                 return FileVisitResult.CONTINUE;
