@@ -10,6 +10,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.properties.HasName;
 import java.io.ObjectInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Set;
@@ -128,6 +130,17 @@ class ArchitectureTest extends ArchitectureRules {
                 .doNotBelongToAnyOf(AtomicFiles.class)
                 .should()
                 .accessField(StandardCopyOption.class, "ATOMIC_MOVE")
+                .check(product());
+    }
+
+    /** Some file systems have no hard links, and only {@link AtomicFiles} has a fallback for them. */
+    @Test
+    void hardLinks_areCreatedByAtomicFilesOnly() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(AtomicFiles.class)
+                .should()
+                .callMethod(Files.class, "createLink", Path.class, Path.class)
                 .check(product());
     }
 }

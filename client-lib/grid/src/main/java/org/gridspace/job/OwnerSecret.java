@@ -13,7 +13,10 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.gridspace.annotation.Internal;
+import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.PrivateFiles;
 import org.gridspace.disk.UserFolder;
@@ -33,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class OwnerSecret {
     private static final int BYTES = 32;
+    private static final int READ_ATTEMPTS = 100;
+    private static final long READ_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final SymmetricKey key;
     private final String owner;
@@ -117,6 +122,11 @@ public final class OwnerSecret {
             throw new FileSystemException(file.toString(), null, "the file is readable by users other than its owner");
         }
         byte[] secret = Files.readAllBytes(file);
+        // On a file system without hard links, the file is briefly empty while another process creates it.
+        for (int attempt = 1; secret.length == 0 && attempt < READ_ATTEMPTS; attempt++) {
+            LockSupport.parkNanos(READ_PAUSE_NANOS);
+            secret = Files.readAllBytes(file);
+        }
         if (secret.length != BYTES) {
             throw new FileSystemException(
                     file.toString(), null, "not a valid secret: the file must have exactly " + BYTES + " bytes");
@@ -135,7 +145,7 @@ public final class OwnerSecret {
         Files.createFile(fresh, Os.mode(folder, "rw-------"));
         try {
             Files.write(fresh, randomBytes());
-            Files.createLink(file, fresh);
+            AtomicFiles.moveIfAbsent(fresh, file);
         } catch (FileAlreadyExistsException e) {
             // another process created it first
         } finally {

@@ -1,6 +1,7 @@
 package org.gridspace.disk;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -9,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Replaces files atomically, so that a reader sees either the old content or the new content. This class syncs nothing
- * to disk: a caller that needs durability syncs the file before the rename and its directory afterwards. Stateless.
+ * Replaces files atomically, so that a reader sees either the old content or the new content, and creates files without
+ * replacing existing ones. This class syncs nothing to disk: a caller that needs durability syncs the file before the
+ * rename and its directory afterwards. Stateless.
  */
 public final class AtomicFiles {
     private static final int ATTEMPTS = 100;
@@ -65,5 +67,48 @@ public final class AtomicFiles {
     /** Like {@link #move}, but never retries. Use this method where a failed rename is an expected outcome. */
     public static void moveOnce(Path source, Path target) throws IOException {
         Files.move(source, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /**
+     * Renames a file unless the target exists. A plain rename cannot do this atomically. On a file system without hard
+     * links, such as exFAT, an empty file reserves the name first, so a reader may briefly see an empty target.
+     *
+     * @throws FileAlreadyExistsException if the target exists; both files are then unchanged
+     */
+    public static void moveIfAbsent(Path source, Path target) throws IOException {
+        if (tryLink(source, target)) {
+            Files.delete(source);
+            return;
+        }
+        Files.createFile(target, Os.mode(target, "rw-------"));
+        try {
+            move(source, target);
+        } catch (IOException e) {
+            Files.deleteIfExists(target);
+            throw e;
+        }
+    }
+
+    /**
+     * Gives a file a second name, or copies the file if its file system has no hard links. The copy is not atomic.
+     *
+     * @throws FileAlreadyExistsException if the target exists; both files are then unchanged
+     */
+    public static void linkOrCopy(Path source, Path target) throws IOException {
+        if (!tryLink(source, target)) {
+            Files.copy(source, target);
+        }
+    }
+
+    /** Returns false if no hard link can be created. Java does not expose the error code that would tell why. */
+    private static boolean tryLink(Path source, Path target) throws IOException {
+        try {
+            Files.createLink(target, source);
+            return true;
+        } catch (FileAlreadyExistsException e) {
+            throw e;
+        } catch (UnsupportedOperationException | IOException e) {
+            return false;
+        }
     }
 }

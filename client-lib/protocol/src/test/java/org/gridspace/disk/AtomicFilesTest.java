@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -46,6 +47,26 @@ class AtomicFilesTest {
                 .isInstanceOf(NoSuchFileException.class);
 
         assertThat(target).hasContent("old");
+    }
+
+    @Test
+    void moveIfAbsent_existingTarget_failsAndKeepsBoth(@TempDir Path folder) throws IOException {
+        Path source = Files.writeString(folder.resolve("source"), "new");
+        Path target = Files.writeString(folder.resolve("target"), "old");
+
+        assertThatThrownBy(() -> AtomicFiles.moveIfAbsent(source, target))
+                .isInstanceOf(FileAlreadyExistsException.class);
+
+        assertThat(source).hasContent("new");
+        assertThat(target).hasContent("old");
+    }
+
+    @Test
+    void moveIfAbsent_missingSource_failsAndLeavesNothing(@TempDir Path folder) {
+        assertThatThrownBy(() -> AtomicFiles.moveIfAbsent(folder.resolve("missing"), folder.resolve("target")))
+                .isInstanceOf(NoSuchFileException.class);
+
+        assertThat(folder).isEmptyDirectory();
     }
 
     @Test

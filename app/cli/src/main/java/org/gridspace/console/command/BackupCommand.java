@@ -19,6 +19,7 @@ import org.gridspace.discovery.JeriReference;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.server.backup.BackupReader;
 import org.gridspace.server.host.BackupDownloader;
+import org.gridspace.server.replication.disk.DirectorySync;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -97,17 +98,23 @@ public final class BackupCommand extends BaseCommand {
             backup.finish();
             out.flush();
             channel.force(true);
-            if (overwrites) {
-                AtomicFiles.move(unfinished, target);
-            } else {
-                Files.createLink(target, unfinished); // unlike a rename, fails if the target now exists
-            }
+            publish(unfinished, target, overwrites);
             return backup;
         } catch (RemoteException e) {
             throw new CommandFailedException(ExitCode.UNREACHABLE, String.valueOf(e.getMessage()), e);
         } finally {
             Files.deleteIfExists(unfinished);
         }
+    }
+
+    /** Gives a complete backup its final name, and syncs the directory so that the name survives a power failure. */
+    static void publish(Path unfinished, Path target, boolean overwrites) throws IOException {
+        if (overwrites) {
+            AtomicFiles.move(unfinished, target);
+        } else {
+            AtomicFiles.moveIfAbsent(unfinished, target);
+        }
+        DirectorySync.force(target.resolveSibling(".").normalize());
     }
 
     private void print(BackupReader backup) {

@@ -7,7 +7,6 @@ import java.lang.System.Logger.Level;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.gridspace.disk.AtomicFiles;
@@ -105,11 +104,7 @@ final class LogRepair {
         }
         Path kept =
                 Files.createDirectories(lostDirectory).resolve(segment.path().getFileName());
-        try {
-            Files.createLink(kept, segment.path());
-        } catch (UnsupportedOperationException | IOException e) {
-            Files.copy(segment.path(), kept, StandardCopyOption.REPLACE_EXISTING);
-        }
+        AtomicFiles.linkOrCopy(segment.path(), kept);
     }
 
     private void repair(LogSegmentScanner.Content content, List<LogEntryRange> used) throws IOException {
