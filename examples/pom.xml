@@ -20,6 +20,7 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-loader</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-loader-classic</artifactId><scope>test</scope></dependency>
     <!-- FFmpeg decodes the video that an example produces. Includes native code for the platforms that the tests run on. -->
     <dependency><groupId>org.bytedeco</groupId><artifactId>ffmpeg</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.bytedeco</groupId><artifactId>ffmpeg</artifactId><classifier>linux-x86_64</classifier><scope>test</scope></dependency>

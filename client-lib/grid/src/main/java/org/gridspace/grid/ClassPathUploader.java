@@ -3,7 +3,6 @@ package org.gridspace.grid;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.JarURLConnection;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,8 +108,7 @@ final class ClassPathUploader {
                 return upload.run(file);
             }
             // Only its class loader can read this entry, such as a library inside a Spring Boot jar.
-            URL jar = place.openConnection() instanceof JarURLConnection nested ? nested.getJarFileURL() : place;
-            Path copy = JarContent.temporaryCopy(jar.openStream());
+            Path copy = JarContent.temporaryCopy(place);
             try {
                 return upload.run(copy);
             } finally {

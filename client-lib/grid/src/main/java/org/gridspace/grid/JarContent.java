@@ -1,14 +1,19 @@
 package org.gridspace.grid;
 
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.JarURLConnection;
+import java.net.URL;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Collection;
 import java.util.List;
+import java.util.jar.JarEntry;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -21,7 +26,11 @@ final class JarContent implements Closeable {
     private final ZipFile zip;
 
     JarContent(Path jar) throws IOException {
-        zip = new ZipFile(jar.toFile());
+        this(new ZipFile(jar.toFile()));
+    }
+
+    private JarContent(ZipFile zip) {
+        this.zip = zip;
     }
 
     /** Returns the names of the files and folders in the jar's order. Folder names end with a slash. */
@@ -65,14 +74,33 @@ final class JarContent implements Closeable {
     /** Copies a stream to a temporary file that only this user can read, and closes it. The caller deletes the file. */
     static Path temporaryCopy(InputStream content) throws IOException {
         try (content) {
-            Path copy = Files.createTempFile("gridspace-archive-", ".jar");
-            try (OutputStream out = Files.newOutputStream(copy)) {
-                content.transferTo(out);
-            } catch (IOException e) {
-                Files.deleteIfExists(copy);
-                throw e;
-            }
-            return copy;
+            return temporaryFile(content::transferTo);
         }
+    }
+
+    /** Like {@link #temporaryCopy(InputStream)}, for a class path entry that only the handler of its URL can read. */
+    static Path temporaryCopy(URL place) throws IOException {
+        if (!(place.openConnection() instanceof JarURLConnection nested)) {
+            return temporaryCopy(place.openStream());
+        }
+        URLConnection archive = nested.getJarFileURL().openConnection();
+        JarEntry entry = archive instanceof JarURLConnection outer ? outer.getJarEntry() : null;
+        if (entry == null || !entry.isDirectory()) {
+            return temporaryCopy(archive.getInputStream());
+        }
+        // Before version 3.2, Spring Boot can list the files of BOOT-INF/classes, but cannot stream them as a jar.
+        var folder = new JarContent(nested.getJarFile()); // not closed, because the class loader owns the jar
+        return temporaryFile(out -> write(folder.entries(), folder::open, out));
+    }
+
+    private static Path temporaryFile(JobInputStore.ContentWriter content) throws IOException {
+        Path copy = Files.createTempFile("gridspace-archive-", ".jar");
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(copy))) {
+            content.to(out);
+        } catch (IOException e) {
+            Files.deleteIfExists(copy);
+            throw e;
+        }
+        return copy;
     }
 }

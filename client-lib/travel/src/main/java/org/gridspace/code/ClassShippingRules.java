@@ -133,8 +133,9 @@ public final class ClassShippingRules {
                 Set.of(ClassFile.locationOf(home, task.getClassLoader())), Set.of(home), task.getClassLoader());
     }
 
+    /** The classes of a Spring Boot jar count as a directory. Their URL has one form since version 3.2, and another before. */
     private static boolean isJar(String location) {
-        return location.endsWith("!/") && !location.endsWith("/classes/!/");
+        return location.endsWith("!/") && !location.endsWith("/classes/!/") && !location.endsWith("/classes!/");
     }
 
     /**

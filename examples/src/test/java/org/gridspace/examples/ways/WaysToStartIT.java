@@ -16,7 +16,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.loader.launch.JarLauncher;
+import org.springframework.boot.loader.LaunchedURLClassLoader;
+import org.springframework.boot.loader.net.protocol.Handlers;
 
 /**
  * Starts the README's program in all common ways, both with an embedded grid and on an existing grid. It must print the
@@ -72,12 +73,14 @@ class WaysToStartIT {
     }
 
     private static Path springBoot(Path classes) throws Exception {
-        Path loader = Path.of(JarLauncher.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
-        return Packed.springBoot(Files.createTempFile(folder, "boot", ".jar"), classes, program.jars(), loader);
+        return springBoot(classes, Handlers.class);
+    }
+
+    /** @param loaderClass a class that only the wanted version of Spring Boot's loader has */
+    private static Path springBoot(Path classes, Class<?> loaderClass) throws Exception {
+        Path loader = Path.of(
+                loaderClass.getProtectionDomain().getCodeSource().getLocation().toURI());
+        return Packed.springBoot(Files.createTempFile(folder, "my boot", ".jar"), classes, program.jars(), loader);
     }
 
     @Test
@@ -158,6 +161,19 @@ class WaysToStartIT {
     @Test
     void springBootJar_gridElsewhere() throws Exception {
         Path jar = springBoot(program.connecting().compiled());
+        assertThat(java("-jar", jar.toString(), address)).isEqualTo(ReadmeProgram.SQUARES);
+    }
+
+    /** The classic loader is the one that Spring Boot used before version 3.2. */
+    @Test
+    void classicSpringBootJar_ownGrid() throws Exception {
+        Path jar = springBoot(program.compiled(), LaunchedURLClassLoader.class);
+        assertThat(java("-jar", jar.toString())).isEqualTo(ReadmeProgram.SQUARES);
+    }
+
+    @Test
+    void classicSpringBootJar_gridElsewhere() throws Exception {
+        Path jar = springBoot(program.connecting().compiled(), LaunchedURLClassLoader.class);
         assertThat(java("-jar", jar.toString(), address)).isEqualTo(ReadmeProgram.SQUARES);
     }
 

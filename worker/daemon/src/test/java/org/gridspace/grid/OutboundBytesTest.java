@@ -23,11 +23,14 @@ import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.code.BlobStore;
+import org.gridspace.code.ClassPathResolver;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.TaskPacker;
 import org.gridspace.job.ContentKey;
@@ -48,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.loader.archive.JarFileArchive;
 
 /** Plants mock secrets in a program, and searches all bytes that a worker can get: task, jar and stored class path. */
 @Isolated("sets system properties")
@@ -68,6 +72,8 @@ class OutboundBytesTest {
         JAR,
         FAT_JAR,
         SPRING_BOOT_JAR,
+        /** Loaded as by Spring Boot before version 3.2. */
+        CLASSIC_SPRING_BOOT_JAR,
         SECOND_JAR,
         SECOND_FOLDER,
         LINKED_JAR,
@@ -127,6 +133,16 @@ class OutboundBytesTest {
         assertThat(ProgramEnvironment.read(
                         decrypted.get("!" + ProgramEnvironment.PROPERTIES_FILE).getBytes(ISO_8859_1)))
                 .containsAllEntriesOf(MockSecrets.PROPERTIES);
+    }
+
+    @Test
+    void trustedWorker_classicSpringBootJar_getsSettingsOfClassesAndLibraries() throws Exception {
+        var job = new Job(
+                classPath(Layout.CLASSIC_SPRING_BOOT_JAR), JobOptions.builder().build());
+
+        assertThat(job.decrypt(job.pack()))
+                .containsEntry("!application.yml", MARK)
+                .containsEntry("!library.yml", MARK);
     }
 
     @Test
@@ -272,7 +288,20 @@ class OutboundBytesTest {
         }
         var loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
         toClose.add(loader);
-        return loader;
+        return layout == Layout.CLASSIC_SPRING_BOOT_JAR ? classicLoader(loader) : loader;
+    }
+
+    /** Returns a loader for the classes and libraries inside the only jar of its parent. */
+    private URLClassLoader classicLoader(URLClassLoader parent) throws IOException {
+        var archive =
+                new JarFileArchive(ClassPathResolver.file(parent.getURLs()[0]).toFile());
+        toClose.add(archive);
+        List<URL> urls = new ArrayList<>();
+        var nested = archive.getNestedArchives(null, entry -> entry.getName().matches("BOOT-INF/(classes/|lib/.+)"));
+        while (nested.hasNext()) {
+            urls.add(nested.next().getUrl());
+        }
+        return new URLClassLoader(urls.toArray(URL[]::new), parent);
     }
 
     private List<Path> places(Layout layout) throws IOException {
@@ -292,6 +321,7 @@ class OutboundBytesTest {
             case JAR -> List.of(jar("app.jar", all));
             case FAT_JAR -> List.of(jar("fat.jar", with(all, "org/lib/Api.class", "")));
             case SPRING_BOOT_JAR -> List.of(jar("boot.jar", springBoot(all)), jar("classes.jar", all));
+            case CLASSIC_SPRING_BOOT_JAR -> List.of(uncompressedJar("my boot.jar", classicSpringBoot(all)));
             case SECOND_JAR -> List.of(jar("core.jar", code), jar("settings.jar", secrets));
             case SECOND_FOLDER -> List.of(jar("core.jar", code), folder("settings", secrets));
             case LINKED_JAR -> List.of(Files.createSymbolicLink(folder.resolve("current.jar"), jar("app.jar", all)));
@@ -305,6 +335,30 @@ class OutboundBytesTest {
         files.forEach((name, content) -> boot.put("BOOT-INF/classes/" + name, content));
         boot.put("BOOT-INF/lib/settings.jar", zip(files));
         return with(boot, "org/springframework/boot/loader/Launcher.class", "");
+    }
+
+    private static Map<String, String> classicSpringBoot(Map<String, String> files) throws IOException {
+        Map<String, String> boot = with(springBoot(files), "BOOT-INF/classes/", "");
+        boot.remove("BOOT-INF/lib/settings.jar"); // only the classes may provide the ordinary words
+        return with(boot, "BOOT-INF/lib/my library.jar", zip(Map.of("library.yml", MARK)));
+    }
+
+    /** Spring Boot reads a nested jar only if it is not compressed again. */
+    private Path uncompressedJar(String name, Map<String, String> files) throws IOException {
+        try (var out = new ZipOutputStream(Files.newOutputStream(folder.resolve(name)))) {
+            out.setMethod(ZipEntry.STORED);
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                byte[] content = file.getValue().getBytes(ISO_8859_1);
+                var checksum = new CRC32();
+                checksum.update(content);
+                var entry = new ZipEntry(file.getKey());
+                entry.setSize(content.length);
+                entry.setCrc(checksum.getValue());
+                out.putNextEntry(entry);
+                out.write(content);
+            }
+        }
+        return folder.resolve(name);
     }
 
     private Path home(Map<String, String> files) throws IOException {
