@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows {@link Progress} with its rate and the time left. On a terminal, it redraws one line at most ten times per
- * second. Otherwise it prints a line for every ten percent, and one after ten seconds without a line. Thread-safe.
+ * second. Otherwise it prints at most one plain line every ten seconds, and one when it is closed. Thread-safe.
  */
 @Internal
 public final class ProgressBar {
@@ -26,7 +26,6 @@ public final class ProgressBar {
     private final String label;
     private @Nullable Progress latest; // guarded by this, as are the fields below
     private @Nullable Progress shown;
-    private int printedTenths;
 
     /** Creates a bar named {@code label}. {@code terminal} specifies whether the line can be redrawn. */
     public ProgressBar(StatusLine out, boolean terminal, String label) {
@@ -57,7 +56,7 @@ public final class ProgressBar {
         Duration since = shown == null ? progress.elapsed() : progress.elapsed().minus(shown.elapsed());
         boolean isDue = terminal
                 ? shown == null || since.compareTo(REDRAW) >= 0
-                : percent(progress) / 10 > printedTenths || isNew(progress) && since.compareTo(REPRINT) >= 0;
+                : isNew(progress) && since.compareTo(REPRINT) >= 0;
         if (isDue) {
             show(progress);
         }
@@ -81,7 +80,6 @@ public final class ProgressBar {
 
     private void show(Progress progress) {
         shown = progress;
-        printedTenths = Math.max(printedTenths, percent(progress) / 10);
         if (terminal) {
             out.show(line(progress));
         } else {

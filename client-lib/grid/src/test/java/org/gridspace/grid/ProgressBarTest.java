@@ -13,7 +13,7 @@ class ProgressBarTest {
     private final ProgressMeter meter = new ProgressMeter(0);
 
     @Test
-    void update_onAPipe_printsEachTenthOnce() {
+    void update_shortJobOnAPipe_printsOnlyTheLastLine() {
         var bar = new ProgressBar(line, false, "rendering");
 
         for (int done = 0; done <= 200; done++) {
@@ -21,10 +21,23 @@ class ProgressBarTest {
         }
         bar.close();
 
+        assertThat(text).hasToString("rendering [##########] 100 %  200 of 200  50/s  in 4 s" + System.lineSeparator());
+    }
+
+    @Test
+    void update_longJobOnAPipe_printsEveryTenSecondsAndAtTheEnd() {
+        var bar = new ProgressBar(line, false, "rendering");
+
+        for (int second = 0; second <= 25; second++) {
+            bar.update(meter.measure(8L * second, 200, second * SECOND));
+        }
+        bar.close();
+
         assertThat(text.toString().lines())
-                .hasSize(10)
-                .startsWith("rendering [#.........] 10 %  20 of 200  50/s  4 s left")
-                .endsWith("rendering [##########] 100 %  200 of 200  50/s  in 4 s");
+                .containsExactly(
+                        "rendering [####......] 40 %  80 of 200  8.0/s  15 s left",
+                        "rendering [########..] 80 %  160 of 200  8.0/s  5 s left",
+                        "rendering [##########] 100 %  200 of 200  8.0/s  in 25 s");
     }
 
     @Test

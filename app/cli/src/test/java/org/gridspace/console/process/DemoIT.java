@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
@@ -31,8 +33,7 @@ class DemoIT {
     void demo_raytracer_writesThePictureAndLeavesNothingBehind() throws Exception {
         try (Launched demo =
                 demo("raytracer", "--width", "120", "--height", "90", "--round", "0", "--out", "small.png")) {
-            demo.awaitErr("raytracer [");
-            List<ProcessHandle> workers = demo.descendants();
+            List<ProcessHandle> workers = descendantsUntilProgress(demo);
             assertThat(workers).hasSizeGreaterThanOrEqualTo(2);
             assertThat(demo.awaitExit(PATIENCE)).isZero();
             BufferedImage picture = ImageIO.read(folder.resolve("small.png").toFile());
@@ -48,6 +49,16 @@ class DemoIT {
             assertGone(workers);
         }
         assertThat(list(folder)).containsExactly("small.png");
+    }
+
+    /** Returns the processes that the demo starts until it reports progress, which may be only at its end. */
+    private static List<ProcessHandle> descendantsUntilProgress(Launched demo) {
+        Set<ProcessHandle> seen = ConcurrentHashMap.newKeySet();
+        await().atMost(PATIENCE).until(() -> {
+            seen.addAll(demo.descendants());
+            return demo.err().stream().anyMatch(line -> line.startsWith("raytracer ["));
+        });
+        return List.copyOf(seen);
     }
 
     @Test
