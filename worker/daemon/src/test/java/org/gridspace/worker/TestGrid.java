@@ -81,11 +81,12 @@ final class TestGrid implements AutoCloseable {
         startWorkers(count, POLICY);
     }
 
-    /** Starts worker processes with the given policy file, and waits until they are ready. */
-    void startWorkers(int count, Path policy) throws IOException {
+    /** Starts worker processes with the given policy file and extra JVM options, and waits until they are ready. */
+    void startWorkers(int count, Path policy, String... jvmOptions) throws IOException {
         List<Process> fresh = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             fresh.add(java(
+                    List.of(jvmOptions),
                     WorkerProcess.class,
                     "--tracker",
                     tracker.address().toString(),
@@ -105,6 +106,17 @@ final class TestGrid implements AutoCloseable {
 
     /** Starts a JVM with the test class path and redirects its standard error to a file. */
     static Process java(Class<?> main, String... arguments) throws IOException {
+        return java(List.of(), main, arguments);
+    }
+
+    private static Process java(List<String> jvmOptions, Class<?> main, String... arguments) throws IOException {
+        return command(jvmOptions, main, arguments)
+                .redirectError(ProcessBuilder.Redirect.appendTo(new File("target/" + main.getSimpleName() + ".err")))
+                .start();
+    }
+
+    /** Returns the command for a JVM with the test class path. The given options override the usual ones. */
+    static ProcessBuilder command(List<String> jvmOptions, Class<?> main, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-XX:+UseSerialGC"));
         command.addAll(Compiling.options());
@@ -112,11 +124,10 @@ final class TestGrid implements AutoCloseable {
                 main == WorkerProcess.class
                         ? BuiltDistribution.withOwnClassPath()
                         : List.of("-cp", System.getProperty("java.class.path"))); // a master sends its class path
+        command.addAll(jvmOptions);
         command.add(main.getName());
         command.addAll(List.of(arguments));
-        return new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.appendTo(new File("target/" + main.getSimpleName() + ".err")))
-                .start();
+        return new ProcessBuilder(command);
     }
 
     static String firstLine(Process process) throws IOException {
