@@ -32,15 +32,23 @@ final class LargeValue {
      * @param written the hooks with which the graph was written
      */
     record StoredForm(List<LargeValue> group, CountedBlob blob, ObjectNumbers numbers, TaskWriteHooks written) {
-        /** Returns the reference to an object in the blob, or null if the task is to contain the object itself. */
+        /**
+         * Returns the reference to an object in the blob, or null if the task is to contain the object itself.
+         *
+         * @param all the task's forms. Equal values have the same blob, but each needs a copy of its own
+         */
         @Nullable
-        StoredPart partFor(Object object) {
+        StoredPart partFor(Object object, List<StoredForm> all) {
             int number = numbers.of(object);
             if (number < 0
                     || GraphSnapshot.isConstant(object) && group.stream().noneMatch(value -> value.contains(object))) {
                 return null;
             }
-            return new StoredPart(blob.name(), number);
+            int copy = 0;
+            for (int i = 0; all.get(i).blob() != blob; i++) {
+                copy += all.get(i).blob().name().equals(blob.name()) ? 1 : 0;
+            }
+            return new StoredPart(blob.name(), copy, number);
         }
     }
 

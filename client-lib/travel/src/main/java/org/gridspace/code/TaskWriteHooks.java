@@ -190,7 +190,7 @@ final class TaskWriteHooks implements WriteHooks {
             return null;
         }
         for (int i = 0; i < forms.size(); i++) {
-            StoredPart part = forms.get(i).partFor(object);
+            StoredPart part = forms.get(i).partFor(object, forms);
             if (part != null) {
                 return part;
             }

@@ -28,7 +28,7 @@ public final class LargeValueCopyCache {
     private final Inputs inputs;
     private final ReadHooks hooks;
 
-    /** The copies by input name, least recently used first. They give way if a task needs the memory. */
+    /** The copies by {@link StoredPart#copyName}, least recently used first. They give way if memory is short. */
     private final Map<String, Kept> kept = new LinkedHashMap<>();
 
     private final Map<String, LargeValueCopy> inUse = new HashMap<>();
@@ -91,20 +91,20 @@ public final class LargeValueCopyCache {
      * @param task the number of the running task
      */
     public synchronized @Nullable Object resolve(StoredPart part, int task) throws IOException {
-        LargeValueCopy copy = inUse.get(part.input());
+        LargeValueCopy copy = inUse.get(part.copyName());
         if (copy == null) {
-            copy = unchangedCopy(part.input());
+            copy = unchangedCopy(part.copyName());
             copy = copy == null ? load(part.input(), task) : copy;
-            kept.put(part.input(), new Kept(copy));
-            inUse.put(part.input(), copy);
+            kept.put(part.copyName(), new Kept(copy));
+            inUse.put(part.copyName(), copy);
         }
         Object object = copy.part(part.number());
         resolved.put(object, part);
         return object;
     }
 
-    private @Nullable LargeValueCopy unchangedCopy(String input) {
-        Kept known = kept.remove(input);
+    private @Nullable LargeValueCopy unchangedCopy(String name) {
+        Kept known = kept.remove(name);
         LargeValueCopy copy = known == null ? null : known.get();
         if (known == null || copy == null || !copy.isReusable()) {
             return null;
@@ -148,7 +148,7 @@ public final class LargeValueCopyCache {
         }
         Map<@Nullable Object, StoredPart> parts = new IdentityHashMap<>();
         for (Map.Entry<@Nullable Object, StoredPart> each : resolved.entrySet()) {
-            LargeValueCopy copy = inUse.get(each.getValue().input());
+            LargeValueCopy copy = inUse.get(each.getValue().copyName());
             if (copy != null && copy.change() != Change.DATA) {
                 parts.put(each.getKey(), each.getValue());
             }
