@@ -85,7 +85,10 @@ final class ClassPathSplitter {
         return allowList.allows(name) && (name.endsWith(".class") || !isDisguised(name, folder)) ? open : trusted;
     }
 
-    /** Returns whether a link gives a harmless name to a file whose own name is not. */
+    /**
+     * Returns whether a link gives a harmless name to a file whose own name is not. This includes every file of a
+     * Kubernetes volume, because a Secret has the same layout as a ConfigMap.
+     */
     private static boolean isDisguised(String name, FolderContent folder) throws IOException {
         String target = folder.resolvedName(name);
         return !target.equals(name)

@@ -81,11 +81,20 @@ record PrivateFolders(List<Path> gridspace, Path home, Path working) {
     /** Returns whether a link target is inside a hidden folder that does not also contain the class path entry. */
     private static boolean leadsIntoHiddenFolder(Path root, Path folder) {
         for (Path each = folder; each != null && !root.startsWith(each); each = each.getParent()) {
-            if (String.valueOf(each.getFileName()).startsWith(".")) {
+            if (String.valueOf(each.getFileName()).startsWith(".") && !holdsVolumeContent(each)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /**
+     * Returns whether Kubernetes keeps the files of a mounted ConfigMap or Secret in a folder. The volume's visible
+     * files are links into that folder.
+     */
+    private static boolean holdsVolumeContent(Path folder) {
+        return String.valueOf(folder.getFileName()).startsWith("..")
+                && real(folder.resolveSibling("..data")).equals(folder);
     }
 
     private static boolean isBelow(Path inner, Path outer) {

@@ -52,6 +52,11 @@ final class ResourceNameClassifier {
 
     private static final Set<String> LANGUAGES = Set.of(Locale.getISOLanguages());
     private static final Pattern BUNDLE = Pattern.compile("(.+?)(?:_([a-z]{2})(?:_[A-Z]\\w+)?)?\\.properties");
+
+    /** Matches the conventional name of a web application's texts. */
+    private static final Pattern USUAL_BUNDLE =
+            Pattern.compile("ApplicationResources(_[a-z]{2}(_[A-Z]{2})?)?\\.properties");
+
     private static final Pattern WORD_BREAK = Pattern.compile("[^a-zA-Z]+|(?<=[a-z])(?=[A-Z])");
 
     /** Matches what follows the type in {@code words.txt.gz}, {@code libm.so.6} and {@code libm.so_linux}. */
@@ -109,6 +114,7 @@ final class ResourceNameClassifier {
                 || !MEDIA_TYPES.contains(type(path))
                         && (hasWord(path, CREDENTIAL_WORDS)
                                 || hasWord(fileName(path), SETTINGS_WORDS)
+                                        && !USUAL_BUNDLE.matcher(fileName(path)).matches()
                                 || hasWord(folder(path), SETTINGS_FOLDERS));
     }
 

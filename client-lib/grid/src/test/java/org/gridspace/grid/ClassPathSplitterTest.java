@@ -222,6 +222,15 @@ class ClassPathSplitterTest {
     }
 
     @Test
+    void applicationResources_areOpenUnlessTheyHoldACredential() throws Exception {
+        create("ApplicationResources.properties", "ApplicationResources_de.properties", "application_de.properties");
+        Files.writeString(folder.resolve("ApplicationResources_fr.properties"), "db.password=mock-4711");
+
+        assertThat(part(folder).trusted())
+                .containsExactly("ApplicationResources_fr.properties", "application_de.properties");
+    }
+
+    @Test
     void link_withAHarmlessName_isJudgedByItsTarget() throws Exception {
         create("classes/Main.class", "elsewhere/prod.env", "elsewhere/secrets/a.txt", "elsewhere/b.txt");
         Path classes = folder.resolve("classes");
@@ -275,6 +284,24 @@ class ClassPathSplitterTest {
 
         assertThat(files(open(classes))).containsExactly("Main.class", "data/words.txt");
         assertThat(part(classes).trusted()).isEmpty();
+    }
+
+    @Test
+    void folder_mountedLikeAConfigMap_goesToTrustedWorkers() throws Exception {
+        create("volume/..2026_01_01/rates.txt", "volume/..2026_01_01/tls.key", "volume/..2026_01_01/eu/rates.csv");
+        create("volume/..2026_01_01/.git/config", "volume/..other/notes.txt");
+        Path volume = folder.resolve("volume");
+        Files.createSymbolicLink(volume.resolve("..data"), Path.of("..2026_01_01"));
+        for (String name : List.of("rates.txt", "tls.key", "eu")) {
+            Files.createSymbolicLink(volume.resolve(name), Path.of("..data", name));
+        }
+        Files.createSymbolicLink(volume.resolve("config"), Path.of("..data/.git/config"));
+        Files.createSymbolicLink(volume.resolve("notes.txt"), Path.of("..other/notes.txt"));
+        var trusted = new ByteArrayOutputStream();
+        part(volume).writeTrusted(trusted);
+
+        assertThat(files(trusted.toByteArray())).containsExactly("eu/rates.csv", "rates.txt", "tls.key");
+        assertThat(files(open(volume))).isEmpty();
     }
 
     @Test

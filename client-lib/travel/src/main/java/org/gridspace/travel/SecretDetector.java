@@ -12,7 +12,7 @@ public final class SecretDetector {
     private static final Pattern FILE = Pattern.compile(
             "(.*\\.(jks|jceks|bks|bcfks|keystore|truststore|p12|pfx|pkcs12|p8|pk8|pkcs8|pem|der|key|priv|ppk|keytab"
                     + "|gpg|pgp|kdbx?|ovpn|tfstate|tfvars|env|secrets?|creds?|credentials?|token|passwd|password)"
-                    + "|(application|bootstrap).*\\.(ya?ml|properties)|id_(rsa|dsa|ecdsa|ed25519).*"
+                    + "|(application(?!resources)|bootstrap).*\\.(ya?ml|properties)|id_(rsa|dsa|ecdsa|ed25519).*"
                     + "|(\\.env|\\.?secrets?|\\.?credentials?)(\\..*)?|env|token|passwd|password|keystore|kubeconfig"
                     + "|\\.(envrc|netrc|pgpass|git-credentials|npmrc|pypirc|htpasswd|s3cfg|dockercfg|my\\.cnf|vault-token))"
                     + "(\\.(bak|old|orig|enc|b64|base64|gz)|~)?");
