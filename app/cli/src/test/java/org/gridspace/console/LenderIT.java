@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.discovery.GridNetwork;
@@ -31,6 +32,7 @@ import org.gridspace.grid.JobOptions;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.job.ControlEntry;
+import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobIds;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.TaskResultEntry;
@@ -61,6 +63,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** Tests a secured grid with the default access rules, in which all workers are lenders. Only sandboxes are processes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -110,6 +113,19 @@ class LenderIT {
                         + space.<String>restore().orElseThrow() + " "
                         + space.shared("best", 0).get() + " " + part.get();
             };
+        }
+
+        static GridCallable<SummaryStatistics> statistics() {
+            return () -> {
+                var statistics = new SummaryStatistics();
+                statistics.addValue(2);
+                statistics.addValue(4);
+                return statistics;
+            };
+        }
+
+        static GridCallable<String> properties() {
+            return () -> System.getProperty("lender.test.size") + " " + System.getProperty("lender.test.password");
         }
 
         static GridCallable<byte[]> large() {
@@ -221,15 +237,30 @@ class LenderIT {
     void task_usesEverythingThatItsJobOffers() throws Exception {
         Path input = Files.writeString(folder.resolve("input.txt"), "input");
         GridAtomicLong counter = ada.atomicLong("counter");
+        var logOfJob = new LogEntry();
         try (GridExecutor pool = ada.executor(
                 "everything", JobOptions.builder().input("text", input).build())) {
             assertThat(pool.submit(Tasks.usingEverything(counter)).get(5, MINUTES))
                     .isEqualTo("input saved 2 42");
             assertThat(counter.get()).isEqualTo(1);
+            var job = new JobEntry();
+            job.name = "everything";
+            logOfJob.job = ((JobEntry) ada.space().read(job, null, LONG.toMillis())).job;
             assertThat(pool.submit(Tasks.large()).get(5, MINUTES)).hasSize(9 << 20);
         }
-        var log = (LogEntry) ada.space().read(new LogEntry(), null, LONG.toMillis());
+        var log = (LogEntry) ada.space().read(logOfJob, null, LONG.toMillis());
         assertThat(log.text).contains("printed by the task");
+    }
+
+    @Test
+    @SetSystemProperty(key = "lender.test.size", value = "512")
+    @SetSystemProperty(key = "lender.test.password", value = "MOCK")
+    void lender_returnsALibraryObject_andGetsNoSecret() throws Exception {
+        try (GridExecutor pool = ada.executor("library")) {
+            assertThat(pool.submit(Tasks.statistics()).get(5, MINUTES).getMean())
+                    .isEqualTo(3);
+            assertThat(pool.submit(Tasks.properties()).get(5, MINUTES)).isEqualTo("512 null");
+        }
     }
 
     @Test
