@@ -78,6 +78,10 @@ final class SecuredGrid {
         return folder.resolve(member);
     }
 
+    void revoke(String member) throws Exception {
+        assertThat(authority.revoke(member)).isTrue();
+    }
+
     WorkerNode worker(String member, String owner) throws Exception {
         Identity identity = Identity.load(issue(member, Role.WORKER, owner));
         return WorkerNode.start(WorkerConfig.of(network(identity), SourceCheckout.file("policy/worker.policy"))

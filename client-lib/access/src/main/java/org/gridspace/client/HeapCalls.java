@@ -2,6 +2,7 @@ package org.gridspace.client;
 
 import java.rmi.ConnectException;
 import java.rmi.RemoteException;
+import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.session.Session;
 import org.gridspace.code.SharedValues;
@@ -12,6 +13,7 @@ import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.HeapFailure.Reason;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.HeapPort;
+import org.gridspace.travel.TaskDataKey;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapReading;
@@ -84,9 +86,9 @@ public final class HeapCalls implements HeapPort {
         return named(space, program, program);
     }
 
-    /** Like {@link #named(RemoteSpace, Class, Class, byte[])}, without a key. */
+    /** Like {@link #named(RemoteSpace, Class, Class, Supplier)}, without a key. */
     public static HeapCalls named(RemoteSpace space, Class<?> program, Class<?> type) {
-        return named(space, program, type, new byte[0]);
+        return named(space, program, type, () -> null);
     }
 
     /**
@@ -95,7 +97,8 @@ public final class HeapCalls implements HeapPort {
      * @param type the class of the shared object, which may come from the program, a library or the JDK
      * @param ownerKey see {@link SharedValues#named}
      */
-    public static HeapCalls named(RemoteSpace space, Class<?> program, Class<?> type, byte[] ownerKey) {
+    public static HeapCalls named(
+            RemoteSpace space, Class<?> program, Class<?> type, Supplier<@Nullable TaskDataKey> ownerKey) {
         ClassLoader loader = loader(program, type);
         return of(space, SharedValues.named(trusted(loader, program, type), loader, ownerKey));
     }
@@ -104,14 +107,15 @@ public final class HeapCalls implements HeapPort {
      * Like {@link #named}, for a program whose shared classes are not woven. Such a program may use them only in the
      * way that {@link org.gridspace.task.heap.SharedHeap#within} does.
      */
-    public static HeapCalls plain(RemoteSpace space, Class<?> program, Class<?> type, byte[] ownerKey) {
+    public static HeapCalls plain(
+            RemoteSpace space, Class<?> program, Class<?> type, Supplier<@Nullable TaskDataKey> ownerKey) {
         ClassLoader loader = loader(program, type);
         return of(space, SharedValues.plain(trusted(loader, program, type), loader, ownerKey));
     }
 
-    /** Like {@link #plain(RemoteSpace, Class, Class, byte[])}, without a key. */
+    /** Like {@link #plain(RemoteSpace, Class, Class, Supplier)}, without a key. */
     public static HeapCalls plain(RemoteSpace space, Class<?> program, Class<?> type) {
-        return plain(space, program, type, new byte[0]);
+        return plain(space, program, type, () -> null);
     }
 
     private static TrustedClassNames trusted(ClassLoader loader, Class<?>... programs) {

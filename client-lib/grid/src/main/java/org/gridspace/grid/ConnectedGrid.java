@@ -51,6 +51,7 @@ final class ConnectedGrid implements HostedGrid {
     private final JobMaster.GridContext session;
     private final Set<SpaceExecutor> open = ConcurrentHashMap.newKeySet();
     private volatile @Nullable GridException broken;
+    private volatile @Nullable RevocationWatcher revocations;
     private volatile boolean closed;
 
     /**
@@ -137,6 +138,7 @@ final class ConnectedGrid implements HostedGrid {
             ConnectedGrid grid =
                     connect(search.space(name).proxy(), new TrackerWorkerDirectory(network), ProgramTravel.STORED);
             Objects.requireNonNull(grid.session.workerMonitor()).setFirstMembers(search.members());
+            grid.revocations = RevocationWatcher.start(network);
             return grid;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -262,6 +264,10 @@ final class ConnectedGrid implements HostedGrid {
             Thread.currentThread().interrupt(); // stop waiting; remaining entries expire
         }
         session.timer().shutdown();
+        RevocationWatcher watcher = revocations;
+        if (watcher != null) {
+            watcher.close();
+        }
     }
 
     @Override

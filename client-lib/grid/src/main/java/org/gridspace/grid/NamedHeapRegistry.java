@@ -8,8 +8,10 @@ import org.gridspace.client.HeapCalls;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.keys.Identity;
+import org.gridspace.keys.MemberCredentials;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.SharedHeap;
+import org.gridspace.travel.TaskDataKey;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.jspecify.annotations.Nullable;
@@ -25,17 +27,31 @@ final class NamedHeapRegistry {
 
     private final Map<String, NamedHeap> namedHeaps = new ConcurrentHashMap<>();
     private final Identity identity;
-    private final byte[] ownerKey;
+    private final @Nullable OwnerSecret secret;
+    private volatile @Nullable DerivedKey derived;
+
+    /** The key for named objects that is valid while the revocation list has the given version. */
+    private record DerivedKey(
+            long revocationVersion, @Nullable TaskDataKey key) {}
 
     /** Creates a registry for the heaps that are accessed with the given identity. */
     NamedHeapRegistry(Identity identity, @Nullable OwnerSecret secret) {
         this.identity = identity;
-        this.ownerKey = JobKey.namedObjectsKey(identity.credentials(), secret);
+        this.secret = secret;
     }
 
-    /** See {@link JobKey#namedObjectsKey}. */
-    byte[] ownerKey() {
-        return ownerKey.clone();
+    /** Returns the current {@linkplain JobKey#namedObjectsKey key for named objects}, or null if there is none. */
+    @Nullable
+    TaskDataKey ownerKey() {
+        MemberCredentials credentials = identity.credentials();
+        long version = credentials == null ? 0 : credentials.revoked().number();
+        DerivedKey known = derived;
+        if (known == null || known.revocationVersion != version) {
+            byte[] key = JobKey.namedObjectsKey(credentials, secret);
+            known = new DerivedKey(version, key.length == 0 ? null : new TaskDataKey(key));
+            derived = known;
+        }
+        return known.key;
     }
 
     /** A heap and its named root object. */

@@ -49,14 +49,14 @@ final class NamedSharedObjects {
                 heaps.root(
                                 KIND,
                                 name,
-                                () -> HeapCalls.named(space, CallerFinder.callerClass(), type, heaps.ownerKey()),
+                                () -> HeapCalls.named(space, CallerFinder.callerClass(), type, heaps::ownerKey),
                                 first)
                         .object());
     }
 
     /** Returns a handle to the object with the given name, for programs that are not woven. */
     <T> GridHandle<T> handle(String name, Class<T> type, Supplier<? extends T> first) {
-        Supplier<HeapCalls> calls = () -> HeapCalls.plain(space, CallerFinder.callerClass(), type, heaps.ownerKey());
+        Supplier<HeapCalls> calls = () -> HeapCalls.plain(space, CallerFinder.callerClass(), type, heaps::ownerKey);
         if (HeapObject.class.isAssignableFrom(type)) {
             NamedHeapRegistry.Root root = heaps.root(KIND, name, calls, () -> (HeapObject) SharedHeap.makePlain(first));
             return new ObjectHandle<>(root.heap(), root.object(), checked(name, type, root.object()));

@@ -34,7 +34,7 @@ final class NamedSynchronizers {
         Cell made = first.get(); // also validates the arguments
         Supplier<HeapCalls> calls = () -> {
             Class<?> program = CallerFinder.callerClass();
-            return HeapCalls.named(space, program, program, heaps.ownerKey());
+            return HeapCalls.named(space, program, program, heaps::ownerKey);
         };
         return (Cell) heaps.root(kind, name, calls, () -> made).object();
     }

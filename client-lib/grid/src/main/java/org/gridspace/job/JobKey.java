@@ -4,6 +4,7 @@ import static org.gridspace.job.SymmetricKey.part;
 
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
 import org.gridspace.annotation.Internal;
 import org.gridspace.keys.MemberCredentials;
@@ -48,11 +49,14 @@ public final class JobKey {
 
     /**
      * Derives the key that authenticates the values in named objects. It is the same in all programs and jobs of one
-     * member or user. Returns an empty array if there is no secret.
+     * member or user. The workers of the member's owner receive the key, so it changes whenever a member of that owner
+     * is revoked. Returns an empty array if there is no secret.
      */
     public static byte[] namedObjectsKey(@Nullable MemberCredentials credentials, @Nullable OwnerSecret secret) {
         if (credentials != null) {
-            return credentials.deriveSecret("named objects");
+            List<String> revoked =
+                    credentials.revoked().namesOf(credentials.member().owner());
+            return credentials.deriveSecret("named objects " + String.join(" ", revoked));
         }
         return secret == null ? new byte[0] : secret.key().mac("named objects");
     }

@@ -3,6 +3,7 @@ package org.gridspace.code;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.gridspace.code.stored.ObjectInstantiator;
 import org.gridspace.code.stored.SharedValueFormat;
 import org.gridspace.graph.CannotTravel;
@@ -30,7 +31,7 @@ public final class SharedValues {
             + " transient so that each process has its own value";
 
     private final ResultAllowList allowed;
-    private final @Nullable TaskDataKey key;
+    private final Supplier<@Nullable TaskDataKey> currentKey;
     private final ClassLoader loader;
     private final Origin origin;
     /** A class of the program, which determines the other classes that belong to the program. */
@@ -59,21 +60,22 @@ public final class SharedValues {
      * @param loader the loader for those classes
      */
     public SharedValues(Set<String> ownClasses, ClassLoader loader) {
-        this(ownClasses, loader, Origin.NAMED, new byte[0]);
+        this(ownClasses, loader, Origin.NAMED, () -> null);
     }
 
-    private SharedValues(Set<String> ownClasses, ClassLoader loader, Origin origin, byte[] ownerKey) {
+    private SharedValues(
+            Set<String> ownClasses, ClassLoader loader, Origin origin, Supplier<@Nullable TaskDataKey> ownerKey) {
         var hooks = new DeserializationHookPolicy(
                 type -> ownClasses.contains(type.getName()) || isProgram(type), ClassPatterns.NONE);
         this.allowed = new ResultAllowList(hooks, Set.of(), loader);
-        this.key = ownerKey.length == 0 ? null : new TaskDataKey(ownerKey);
+        this.currentKey = ownerKey;
         this.loader = loader;
         this.origin = origin;
     }
 
     private SharedValues(ResultAllowList allowed, @Nullable TaskDataKey key, Origin origin) {
         this.allowed = allowed;
-        this.key = key;
+        this.currentKey = () -> key;
         this.loader = allowed.loader();
         this.origin = origin;
     }
@@ -95,14 +97,17 @@ public final class SharedValues {
     /**
      * Creates a codec for a named object.
      *
-     * @param ownerKey authenticates the values that the owner's programs and workers write; empty if there is no key
+     * @param ownerKey supplies the current key, which authenticates the values that the owner's programs and workers
+     *     write, or null if there is no key
      */
-    public static SharedValues named(Set<String> ownClasses, ClassLoader loader, byte[] ownerKey) {
+    public static SharedValues named(
+            Set<String> ownClasses, ClassLoader loader, Supplier<@Nullable TaskDataKey> ownerKey) {
         return new SharedValues(ownClasses, loader, Origin.NAMED, ownerKey);
     }
 
     /** Like {@link #named}, for a program whose shared classes do not have to be woven. */
-    public static SharedValues plain(Set<String> ownClasses, ClassLoader loader, byte[] ownerKey) {
+    public static SharedValues plain(
+            Set<String> ownClasses, ClassLoader loader, Supplier<@Nullable TaskDataKey> ownerKey) {
         return new SharedValues(ownClasses, loader, Origin.NAMED_PLAIN, ownerKey);
     }
 
@@ -123,6 +128,7 @@ public final class SharedValues {
 
     /** Authenticates a serialized value, if this codec has a key. */
     public byte[] seal(byte[] serialized) {
+        TaskDataKey key = currentKey.get();
         return key == null ? serialized : key.sign(purpose(), 0, serialized);
     }
 
@@ -132,7 +138,8 @@ public final class SharedValues {
 
     /** The reader of an authenticated value runs all deserialization methods, unless the value's form skips them. */
     private byte[] serialize(Object value) throws IOException {
-        byte[] guarded = key == null ? null : allowed.skippedHooks().writeIfAffected(value, WriteHooks.PLAIN);
+        byte[] guarded =
+                currentKey.get() == null ? null : allowed.skippedHooks().writeIfAffected(value, WriteHooks.PLAIN);
         return guarded == null ? SharedValueFormat.write(value) : guarded;
     }
 
@@ -176,6 +183,7 @@ public final class SharedValues {
      */
     @SuppressWarnings("checkstyle:IllegalCatch")
     public @Nullable Object read(byte[] bytes) {
+        TaskDataKey key = currentKey.get();
         try {
             return origin == Origin.JOB_IN_PROCESS || key != null && key.verifies(purpose(), 0, bytes)
                     ? SharedValueFormat.read(bytes, loader, allowed.skippedHooks())

@@ -167,13 +167,16 @@ public final class CertificateAuthority implements CertificateService {
         return change(() -> {
             if (name.equals(own.member().name())) {
                 throw new NotAdmitted(name + " holds the certificate authority of the grid and cannot be revoked");
-            } else if (listing(name).isEmpty()) {
+            }
+            Optional<MemberRecord> known = listing(name);
+            if (known.isEmpty()) {
                 return false;
             }
             RevocationList before = own.revoked();
             folder.write(
                     CredentialsDirectory.REVOKED,
-                    before.with(name, key.getPrivate(), own.now()).text());
+                    before.with(name, known.get().member().owner(), key.getPrivate(), own.now())
+                            .text());
             own.refresh();
             return true;
         });

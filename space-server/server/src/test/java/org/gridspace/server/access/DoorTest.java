@@ -203,7 +203,8 @@ class DoorTest {
     @Test
     void hear_aListThatAnotherHasSigned_changesNothing() throws Exception {
         MemberCredentials box = grid.member("box", Role.HOST);
-        RevocationList forged = RevocationList.EMPTY.with("admin", Pem.newKey().getPrivate(), grid.instant());
+        RevocationList forged =
+                RevocationList.EMPTY.with("admin", "admin", Pem.newKey().getPrivate(), grid.instant());
         box.updateRevocationList(new AuthResponse(AuthResponse.Kind.WELCOME, "", forged.text()));
         assertThat(box.revoked()).isEqualTo(RevocationList.EMPTY);
     }

@@ -28,6 +28,7 @@ import org.gridspace.job.TaskJava;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.WorkerOfferEntry;
+import org.gridspace.keys.MemberCredentials;
 import org.gridspace.task.SubtaskResult;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.worker.protocol.JobProtocol;
@@ -63,8 +64,14 @@ public final class LegacyProtocol implements JobProtocol {
         this.entry = entry;
         this.announcement = announcement;
         this.spec = LegacyEntries.toSpec(entry, announcement);
-        this.secret = secret != null && secret.isProvenBy(entry) ? secret : null;
+        this.secret = secret != null && secret.isProvenBy(entry) && isSignedByOwnOwner() ? secret : null;
         this.key = CompletableFuture.completedFuture(Optional.ofNullable(JobKey.derive(job, null, this.secret)));
+    }
+
+    /** A revoked machine keeps its copy of the secret, so a secured grid also requires a member's signature. */
+    private boolean isSignedByOwnOwner() {
+        MemberCredentials credentials = client.credentials();
+        return credentials == null || owner().equals(Owner.of(credentials, ""));
     }
 
     /**
