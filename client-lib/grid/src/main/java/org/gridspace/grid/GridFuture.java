@@ -55,7 +55,7 @@ public interface GridFuture<T extends @Nullable Object> extends Future<T>, Compl
 
     /**
      * Returns the lines that the task has printed or logged and that have arrived so far. Once the task has finished,
-     * all lines have arrived; about the first MiB is kept. The list is empty if the job leaves output on the workers
+     * all lines have arrived; about the first MiB is kept, and a last line says so if there was more. The list is empty if the job leaves output on the workers
      * ({@link TaskOutput#LEFT}).
      */
     List<String> output();

@@ -38,6 +38,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
     private static final int MAX_HISTORY = 500;
     private static final int MAX_WORKER = 100;
     private static final int MAX_OUTPUT = 1 << 20;
+    private static final String OUTPUT_CUT = "\n[the rest of the output is not kept, because it exceeds 1 MiB]";
 
     private final Executor callbacks;
     private final ClassLoader loader;
@@ -211,7 +212,12 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         if (printed == null) {
             printed = new StringBuilder();
         }
-        printed.append(lines, 0, Math.min(lines.length(), MAX_OUTPUT - printed.length()));
+        int room = MAX_OUTPUT - printed.length();
+        if (room >= lines.length()) {
+            printed.append(lines);
+        } else if (room >= 0) {
+            printed.append(lines, 0, room).append(OUTPUT_CUT);
+        }
     }
 
     /** Records that another attempt of the task has finished. */

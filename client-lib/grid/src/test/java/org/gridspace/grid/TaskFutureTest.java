@@ -50,6 +50,18 @@ class TaskFutureTest {
     }
 
     @Test
+    void output_beyondTheLimit_endsWithOneLineThatSaysSo() {
+        var future = new TaskFuture<>(() -> "local", Runnable::run);
+
+        future.printed("first\n");
+        future.printed("x".repeat(1 << 20) + "\n");
+        future.printed("last\n");
+
+        assertThat(future.output()).hasSize(3).startsWith("first");
+        assertThat(future.output().get(2)).contains("not kept", "1 MiB");
+    }
+
+    @Test
     void cancel_twice_tellsItsListenerOnce() {
         var future = new TaskFuture<>(() -> "local", Runnable::run);
         List<Boolean> heard = new ArrayList<>();

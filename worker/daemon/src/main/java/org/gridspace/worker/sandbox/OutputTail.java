@@ -25,6 +25,7 @@ final class OutputTail implements Runnable {
 
     private static final int REPORT_LINES = 8;
     private static final String CRASH = "# A fatal error has been detected by the Java Runtime Environment:";
+    private static final String FRAME_FOLLOWS = "# Problematic frame:";
     private static final String NATIVE = "# There is insufficient memory for the Java Runtime Environment";
     private static final String OUT_OF_MEMORY = "Terminating due to java.lang.OutOfMemoryError: ";
 
@@ -117,7 +118,14 @@ final class OutputTail implements Runnable {
             if (reportLines == 2 && crash == null) {
                 crash = DeathCertificate.cleaned(text.replace('#', ' ').strip(), REASON);
             }
+            if (crash != null && String.valueOf(lines.peekLast()).equals(FRAME_FOLLOWS)) {
+                crash += " in "
+                        + DeathCertificate.cleaned(text.replaceFirst("^#", "").strip(), REASON);
+            }
             reportLines++;
+            if (text.equals("#")) {
+                return; // only separates the parts of the report
+            }
         }
         lines.addLast(DeathCertificate.cleaned(text, LINE));
         if (lines.size() > LINES) {
