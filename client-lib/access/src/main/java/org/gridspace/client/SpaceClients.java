@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
 import org.gridspace.codec.EntryCodec;
+import org.gridspace.common.DaemonThreads;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +29,7 @@ public final class SpaceClients {
     private static final Map<Key, SharedClientHolder> SHARED = new ConcurrentHashMap<>();
     private static final Map<LocksKey, SpaceLocks> LOCKS = new ConcurrentHashMap<>();
     private static final Set<SpaceClient> OPEN = ConcurrentHashMap.newKeySet();
+    private static final Set<Supplier<CompletableFuture<?>>> EXIT_ACTIONS = ConcurrentHashMap.newKeySet();
     private static volatile boolean shuttingDown;
 
     static {
@@ -147,8 +152,36 @@ public final class SpaceClients {
         }
     }
 
+    /**
+     * Registers an action that runs when the JVM exits, while the clients are still open. The JVM waits up to a second
+     * for the futures of all actions.
+     */
+    public static void addExitAction(Supplier<CompletableFuture<?>> action) {
+        EXIT_ACTIONS.add(action);
+    }
+
+    /** Removes an action that {@link #addExitAction} has registered. */
+    public static void removeExitAction(Supplier<CompletableFuture<?>> action) {
+        EXIT_ACTIONS.remove(action);
+    }
+
+    /** An action may block, for example on a full pipe, so each one gets a thread that the JVM does not wait for. */
+    private static void runExitActions() {
+        Executor threads = action -> DaemonThreads.start("gridspace-exit-action", action);
+        CompletableFuture.allOf(EXIT_ACTIONS.stream()
+                        .map(action ->
+                                CompletableFuture.supplyAsync(action, threads).thenCompose(started -> started))
+                        .toArray(CompletableFuture[]::new))
+                .orTimeout(EXIT_MILLIS, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> null) // what remains in the space expires
+                .join();
+    }
+
     private static void closeAll() {
         shuttingDown = true;
+        if (!EXIT_ACTIONS.isEmpty()) {
+            runExitActions();
+        }
         Set<SpaceClient> closing = Set.copyOf(OPEN);
         closing.forEach(SpaceClient::beginClose);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(EXIT_MILLIS);

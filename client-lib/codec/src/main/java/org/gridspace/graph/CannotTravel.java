@@ -9,7 +9,15 @@ import java.io.NotSerializableException;
 public final class CannotTravel extends NotSerializableException {
     private static final long serialVersionUID = 1L;
 
-    CannotTravel(String message) {
+    private final boolean isAboutThreads;
+
+    CannotTravel(String message, boolean isAboutThreads) {
         super(message);
+        this.isAboutThreads = isAboutThreads;
+    }
+
+    /** Returns whether the rejected object runs or coordinates threads, like an executor, a future or a latch. */
+    public boolean isAboutThreads() {
+        return isAboutThreads;
     }
 }

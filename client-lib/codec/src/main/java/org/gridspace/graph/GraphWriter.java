@@ -121,7 +121,8 @@ final class GraphWriter {
             states[path.removeLast().key] = DROPPED;
         }
         if (path.isEmpty()) {
-            throw new CannotTravel(trail);
+            throw new CannotTravel(
+                    trail, UnsendableTypes.isAboutThreads(refusal.refused().getClass()));
         }
         PendingObject part = path.getLast();
         StandIn instead = insteadOfDropped(part);

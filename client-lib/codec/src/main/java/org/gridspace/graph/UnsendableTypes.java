@@ -84,6 +84,12 @@ final class UnsendableTypes {
         return isNative(type) ? NATIVE : null;
     }
 
+    /** Returns whether instances cannot be sent because they run or coordinate threads. */
+    static boolean isAboutThreads(Class<?> type) {
+        String advice = advice(type);
+        return advice != null && (advice.equals(THREADS) || advice.equals(RESULT) || advice.startsWith(SHARED));
+    }
+
     /**
      * Returns whether instances probably hold a native address: the class has native methods and a {@code long}
      * instance field.

@@ -254,7 +254,7 @@ final class ConnectedGrid implements HostedGrid {
     @Override
     public void close() {
         closed = true;
-        open.forEach(SpaceExecutor::abandon);
+        open.forEach(SpaceExecutor::onGridClosed);
         long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
         try {
             for (SpaceExecutor executor : open) {

@@ -34,8 +34,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #submit} returns without waiting for the space to acknowledge the task. It blocks while 10,000 tasks of the
  * job are unfinished or 16 MiB are in transit to the space, which slows down a program that submits faster than the
- * grid can work. If the executor is never shut down or closed, the job ends when the process exits, and its entries are
- * removed from the space when the job's lease ({@link JobOptions#lease}) expires.
+ * grid can work.
+ *
+ * <p>After {@link #shutdown}, the JVM does not exit by itself until the submitted tasks have finished. An executor that
+ * is never shut down does not keep the JVM running. When the JVM exits, unfinished tasks are cancelled. If the process
+ * is killed, the job ends when its lease ({@link JobOptions#lease}) expires.
  */
 @PublicApi
 public interface GridExecutor extends FirstSubmissions, AutoCloseable {
@@ -93,7 +96,9 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
     <T extends @Nullable Object> GridFuture<T> submit(GridRunnable task, T result);
 
     /**
-     * Submits a task without returning a future. If the task throws an exception, it is logged in this process.
+     * Submits a task without returning a future. If the task fails, the exception goes to this process's
+     * {@linkplain Thread#setDefaultUncaughtExceptionHandler handler for uncaught exceptions}, which by default prints its
+     * stack trace.
      *
      * @param task the task to run
      * @throws IllegalArgumentException if the task cannot be serialized

@@ -90,6 +90,9 @@ final class JdkFutureCommand {
         if (function == null || dependent == null) {
             return null;
         }
+        if (function instanceof FutureTask<?> within) {
+            return ofTask(within); // the command runs this nested task
+        }
         Object argument = kind.argument(
                 (CompletableFuture<?>) field(command, "src"), (CompletableFuture<?>) field(command, "snd"));
         var task = new StageTask(function, argument);

@@ -113,7 +113,11 @@ final class JobEntryWriter {
      * @throws IllegalArgumentException if the task cannot be serialized
      */
     PackedTask pack(Object task, TaskFuture<?> future, CapturedValueStore captured) {
-        return session.packer().pack(task, future.program(), resources(future), captured);
+        try {
+            return session.packer().pack(task, future.program(), resources(future), captured);
+        } catch (IllegalArgumentException e) {
+            throw WrapperTaskAdvice.adapt(e, future.program());
+        }
     }
 
     /**

@@ -1,6 +1,5 @@
 package org.gridspace.grid;
 
-import java.io.PrintStream;
 import java.rmi.ConnectException;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +18,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceClients;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.SharedValues;
 import org.gridspace.code.TaskPacker;
@@ -77,6 +77,7 @@ final class JobMaster {
     private final JobDispatcher dispatcher;
     private final JobTasks tasks;
     private final StatusLine statusLine = StatusLine.onStandardError();
+    private final Supplier<CompletableFuture<?>> onExit = this::endAtExit;
     private final JobProgress progress;
 
     /**
@@ -211,11 +212,11 @@ final class JobMaster {
         boolean sent = false;
         try {
             ReferencedSharedObjects mentions = SharedObjectUsageFlag.hasBegun() ? new ReferencedSharedObjects() : null;
-            PackedTask packed = heap.pack(future, mentions, shared -> {
+            PackedTask packed = Uploads.run(() -> heap.pack(future, mentions, shared -> {
                 CapturedValueStore captured = sender.captured(shared);
                 end(last.getAndSet(captured));
                 return sender.pack(task, future, captured);
-            });
+            }));
             submit(future, packed, Objects.requireNonNull(last.get()), mentions);
             sent = true;
         } finally {
@@ -228,13 +229,14 @@ final class JobMaster {
     /** Implements {@link GridExecutor#broadcast}. */
     <T extends @Nullable Object> Supplier<T> broadcast(T value) {
         lifecycle.requireOpen();
-        return session.packer().broadcast(value, CallerFinder.callerClass(), sender.published());
+        Class<?> caller = CallerFinder.callerClass();
+        return Uploads.run(() -> session.packer().broadcast(value, caller, sender.published()));
     }
 
     /** Implements {@link GridExecutor#perProcess}. */
     <T extends @Nullable Object> Supplier<T> perProcess(Callable<? extends T> factory) {
         lifecycle.requireOpen();
-        return session.packer().perProcess(factory, sender.published());
+        return Uploads.run(() -> session.packer().perProcess(factory, sender.published()));
     }
 
     private static void end(@Nullable CapturedValueStore captured) {
@@ -263,11 +265,13 @@ final class JobMaster {
         submitted.retain(captured, mentions);
         boolean sent = false;
         try {
-            sender.prepare(packed, this::begin);
-            if (packed.usesSharedObjects()) {
-                heap.ensureCreated(future);
-            }
-            QueuedTaskEntry entry = sender.entry(packed);
+            QueuedTaskEntry entry = Uploads.run(() -> {
+                sender.prepare(packed, this::begin);
+                if (packed.usesSharedObjects()) {
+                    heap.ensureCreated(future);
+                }
+                return sender.entry(packed);
+            });
             statusReporter.recordJavaVersion(Objects.requireNonNull(entry.java));
             tasks.send(submitted, entry, !packed.usesSharedObjects(), statusReader);
             sent = true;
@@ -280,6 +284,7 @@ final class JobMaster {
 
     /** Starts the job's background activities just before the first task is sent. */
     private void begin(long inputBytes) {
+        SpaceClients.addExitAction(onExit);
         dispatcher.start(session.timer(), inputBytes);
         trusted.start();
         resultFolder.open();
@@ -289,6 +294,28 @@ final class JobMaster {
         progress.start(session.timer(), session.callbacks());
         if (session.workerMonitor() != null) {
             statusReporter.start(session.timer());
+        }
+    }
+
+    /**
+     * Removes the job's entry, so that workers stop its tasks without waiting for its lease to expire. The futures stay
+     * pending, because threads that wait for them would otherwise report errors while the JVM exits.
+     */
+    private CompletableFuture<?> endAtExit() {
+        reportCancellation("the program is exiting");
+        collector.stop();
+        resultFolder.close();
+        return CompletableFuture.allOf(leases.cancelAll(), statusReporter.end());
+    }
+
+    /** Tells the user why the unfinished tasks are about to be cancelled, if there are any. */
+    void reportCancellation(String cause) {
+        long count = lifecycle.unfinished().stream()
+                .filter(task -> !task.future().isDone())
+                .count();
+        if (count > 0) {
+            print("Cancelling " + count + (count == 1 ? " unfinished task" : " unfinished tasks") + ", because "
+                    + cause);
         }
     }
 
@@ -418,13 +445,14 @@ final class JobMaster {
 
     /** Removes the job's own entries from the space and marks the job as terminated. */
     private void cleanUp() {
+        SpaceClients.removeExitAction(onExit);
         collector.stop();
         sender.close();
         output.stop();
         CompletableFuture<Void> last = CompletableFuture.runAsync(heap::close, session.callbacks());
         trusted.stop();
         resultFolder.close();
-        printQuorumReport(System.err);
+        dispatcher.quorumReport().forEach(this::print);
         CompletableFuture<?> dispatchClosed = dispatcher.close();
         CompletableFuture<?> creditsWritten = CompletableFuture.supplyAsync(creditReporter::report, session.callbacks())
                 .thenCompose(told -> told);
@@ -438,9 +466,9 @@ final class JobMaster {
                 .whenComplete((done, failure) -> lifecycle.ended());
     }
 
-    private void printQuorumReport(PrintStream out) {
-        String heading = "[" + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE) + "] ";
-        dispatcher.quorumReport().forEach(line -> out.println(heading + line));
+    private void print(String line) {
+        statusLine.print(
+                "[" + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE) + "] " + line + System.lineSeparator());
     }
 
     boolean isShutdown() {

@@ -23,6 +23,11 @@ final class PublishedJarDetector {
 
     private PublishedJarDetector() {}
 
+    /** Returns whether a jar is or contains a published library, given its file and its content. */
+    static boolean isPublished(Path file, JarContent jar) throws IOException {
+        return isDownloaded(file) || hasLibraryMetadata(jar.names(), jar::open);
+    }
+
     /** Returns whether a jar is a release that a build tool has downloaded, rather than built on this machine. */
     static boolean isDownloaded(Path jar) throws IOException {
         Path real = jar.toRealPath();

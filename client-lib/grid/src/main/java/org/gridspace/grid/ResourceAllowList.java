@@ -82,10 +82,7 @@ final class ResourceAllowList {
 
     /** Returns the list for a jar, given its file and its content. */
     static ResourceAllowList ofJar(Path file, JarContent jar, OwnFileCriteria program) throws IOException {
-        List<String> names = jar.names();
-        boolean isPublished =
-                PublishedJarDetector.isDownloaded(file) || PublishedJarDetector.hasLibraryMetadata(names, jar::open);
-        return new ResourceAllowList(names, jar::open, isPublished, program, 0);
+        return new ResourceAllowList(jar.names(), jar::open, PublishedJarDetector.isPublished(file, jar), program, 0);
     }
 
     /** Returns the list for a folder, all of whose files belong to the program. */

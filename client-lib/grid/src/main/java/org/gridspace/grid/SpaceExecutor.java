@@ -33,7 +33,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
 
     private final transient JobMaster master;
     private final String name;
-    private final transient Executor callbacks;
+    private final transient JvmKeepAlive callbacks;
     private final transient Consumer<SpaceExecutor> onClose;
     /**
      * The future that the JDK last requested on this thread and will pass to {@code execute} next, possibly wrapped.
@@ -44,7 +44,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     SpaceExecutor(JobMaster master, String name, Executor callbacks, Consumer<SpaceExecutor> onClose) {
         this.master = master;
         this.name = name;
-        this.callbacks = callbacks;
+        this.callbacks = new JvmKeepAlive(callbacks);
         this.onClose = onClose;
     }
 
@@ -145,7 +145,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
             execute(JdkFutureCommand.of(command), command);
         } else {
             TaskFuture<?> task = future(command);
-            task.onDone(this::logFailure);
+            task.onDone(this::reportFailure);
             send(task);
         }
     }
@@ -193,11 +193,16 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
         }
     }
 
-    private void logFailure(Future<?> done) {
+    /** Passes the failure of a task that has no future to the uncaught exception handler, as a thread pool does. */
+    private void reportFailure(Future<?> done) {
         try {
             done.get();
         } catch (ExecutionException e) {
-            LOG.log(System.Logger.Level.WARNING, "A task of job " + name + " failed", e.getCause());
+            Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
+            callbacks.execute(() -> {
+                var placeholder = new Thread("job " + name); // the handler prints the name of the thread
+                placeholder.getUncaughtExceptionHandler().uncaughtException(placeholder, failure);
+            });
         } catch (CancellationException e) {
             LOG.log(System.Logger.Level.DEBUG, "A task of job " + name + " was cancelled");
         } catch (InterruptedException e) {
@@ -241,11 +246,13 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     @Override
     public void shutdown() {
         master.shutdown();
+        callbacks.untilTerminated(this, name);
     }
 
     @Override
     public List<Runnable> shutdownNow() {
         master.shutdown();
+        callbacks.release();
         return master.withdrawAll();
     }
 
@@ -273,8 +280,17 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
      * Shuts down the job and cancels all unfinished tasks. Tasks that have not started are cancelled too, since there
      * is no caller to return them to.
      */
-    void abandon() {
+    private void abandon() {
+        callbacks.release();
         master.abandon();
+    }
+
+    /** Abandons the job. A program that has called {@link #shutdown} expects its tasks to finish, and is told. */
+    void onGridClosed() {
+        if (isShutdown()) {
+            master.reportCancellation("the grid is being closed. To wait for the tasks, close the executor first");
+        }
+        abandon();
     }
 
     @Override
