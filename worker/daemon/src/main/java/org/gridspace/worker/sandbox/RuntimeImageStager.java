@@ -48,7 +48,8 @@ final class RuntimeImageStager {
         return true;
     }
 
-    private static Path copy(Path from, Path to, List<String> without) throws IOException {
+    private static Path copy(Path folder, Path to, List<String> without) throws IOException {
+        Path from = folder.toRealPath(); // a walk does not enter a symbolic link
         List<Path> files;
         try (Stream<Path> walk = Files.walk(from)) {
             files = walk.filter(Files::exists) // skip dangling links
