@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs the master side of one job: submits its tasks, collects their results and cleans up afterwards. Thread-safe. */
 final class JobMaster {
     private static final long CLEANUP_TIMEOUT_MILLIS = 2000;
+    private static final long EXIT_DELAY_MILLIS = 2_500;
 
     /**
      * The system property through which a launcher sets the ID of the program's first job, so that it can find the job
@@ -299,9 +300,13 @@ final class JobMaster {
 
     /**
      * Removes the job's entry, so that workers stop its tasks without waiting for its lease to expire. The futures stay
-     * pending, because threads that wait for them would otherwise report errors while the JVM exits.
+     * pending at first, because threads that wait for them would otherwise report errors while the JVM exits. They fail
+     * after a delay, in case one of the program's shutdown hooks waits for them.
      */
     private CompletableFuture<?> endAtExit() {
+        CompletableFuture.delayedExecutor(EXIT_DELAY_MILLIS, TimeUnit.MILLISECONDS, session.callbacks())
+                .execute(() ->
+                        abort(new GridUnavailable("job " + name + " has ended, because the JVM is exiting", null)));
         reportCancellation("the program is exiting");
         collector.stop();
         resultFolder.close();

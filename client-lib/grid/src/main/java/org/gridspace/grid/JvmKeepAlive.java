@@ -2,6 +2,7 @@ package org.gridspace.grid;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +51,8 @@ final class JvmKeepAlive implements Executor {
     /** Starts a non-daemon thread that waits for the job. Has no effect after the first call or {@link #release}. */
     synchronized void untilTerminated(ExecutorService job, String name) {
         if (waiter == null && !isReleased) {
-            waiter = new Thread(() -> await(job), "gridspace-waiting-for-job-" + name);
-            waiter.setDaemon(false);
+            waiter = Executors.defaultThreadFactory().newThread(() -> await(job)); // never a daemon
+            waiter.setName("gridspace-waiting-for-job-" + name);
             waiter.start();
         }
     }

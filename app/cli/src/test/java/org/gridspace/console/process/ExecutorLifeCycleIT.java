@@ -102,6 +102,14 @@ class ExecutorLifeCycleIT {
     }
 
     @Test
+    void exit_whileAShutdownHookClosesTheExecutor_doesNotHang() throws Exception {
+        try (Launched program = run(
+                ENDLESS_TASK + "; Runtime.getRuntime().addShutdownHook(new Thread(pool::close)); System.exit(3);")) {
+            assertThat(program.awaitExit(PATIENCE)).isEqualTo(3);
+        }
+    }
+
+    @Test
     void closingTheGrid_afterShutdown_cancelsTheTasksAndSaysSo() throws Exception {
         try (Launched program = run(ENDLESS_TASK + "; pool.shutdown(); grid.close();")) {
             assertThat(program.awaitExit(PATIENCE)).isZero();
