@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.gridspace.discovery.GridSearch;
 import org.gridspace.discovery.WaitLimit;
@@ -85,10 +86,14 @@ class SchedulingIT {
         return grid.executor("scheduled", options.build());
     }
 
-    /** Waits until the given number of workers have made an offer and run a task. */
+    /**
+     * Waits until the given number of workers have made an offer and run a task. The master prefers workers that
+     * already have the code, so the rounds grow until these workers cannot take all tasks.
+     */
     private static void awaitOffers(GridExecutor pool, int count) {
+        var rounds = new AtomicInteger();
         await().atMost(TestGrid.PATIENCE).until(() -> {
-            pool.invokeAll(Collections.nCopies(2 * count, Scheduled.takes(1)));
+            pool.invokeAll(Collections.nCopies(2 * count * rounds.incrementAndGet(), Scheduled.takes(1)));
             return pool.explain().stream()
                             .filter(line -> line.matches("worker .*: results [1-9].*"))
                             .count()

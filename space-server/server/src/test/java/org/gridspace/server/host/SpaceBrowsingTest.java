@@ -172,10 +172,8 @@ class SpaceBrowsingTest {
     void browser_destroy_endsTheSpaceAndItsRegistration() throws Exception {
         ((DestroyAdmin) ((Administrable) found().service).getAdmin()).destroy();
         await().atMost(Duration.ofSeconds(20)).until(() -> registrations() == 0);
-        // it deregisters first, then stops
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThatThrownBy(() -> space.read(null, null, JavaSpace.NO_WAIT))
-                        .isInstanceOf(RemoteException.class));
+        host.awaitClosed(); // a client that connects earlier can miss the farewell, and then retries for 30 s
+        assertThatThrownBy(() -> space.read(null, null, JavaSpace.NO_WAIT)).isInstanceOf(RemoteException.class);
     }
 
     private int registrations() throws Exception {
