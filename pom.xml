@@ -293,6 +293,23 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
+                <!-- Maven never removes its copy of a resource that was deleted or renamed. Either change modifies a directory. -->
+                <id>remove-old-resources</id>
+                <phase>initialize</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target xmlns:unless="ant:unless">
+                    <uptodate property="same.resources" targetfile="${packaging.jar}">
+                      <srcresources>
+                        <file file="${project.basedir}/pom.xml"/>
+                        <dirset dir="${project.basedir}" includes="src/main/resources/**"/>
+                      </srcresources>
+                    </uptodate>
+                    <delete unless:set="same.resources" dir="${project.build.outputDirectory}"/>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
                 <id>skip-current-packaging</id>
                 <phase>test</phase>
                 <goals><goal>run</goal></goals>

@@ -12,7 +12,7 @@
 
   <properties>
     <packaging.jar>${project.build.directory}/dist/lib/${project.build.finalName}.jar</packaging.jar>
-    <packaging.inputs>packaging/share-classes.sh testing/benchmarks/src/main/peers/*</packaging.inputs>
+    <packaging.inputs>client-lib/bom/pom.xml packaging/share-classes.sh testing/benchmarks/src/main/peers/*</packaging.inputs>
   </properties>
 
   <dependencies>
@@ -116,6 +116,7 @@
               <executable>rm</executable>
               <arguments>
                 <argument>-rf</argument>
+                <argument>${project.build.directory}/dist/.stamp</argument> <!-- tells the launcher that the distribution is complete -->
                 <argument>${project.build.directory}/dist/lib</argument>
                 <argument>${project.build.directory}/dist/tools</argument>
               </arguments>

@@ -160,6 +160,7 @@ fi
 
 install_packages
 start=$(date +%s)
+touch "$logs/build.started"
 # System tests and the tests of the commands run the distribution, which depends on nearly all modules.
 distribution=app/cli
 case "$system_tests${selected:-all}" in yes* | all | *app/cli*) ;; *) distribution='' ;; esac
@@ -173,7 +174,7 @@ else
 fi
 echo "The build took $(($(date +%s) - start)) s."
 if [ -n "$distribution" ]; then
-  touch app/cli/target/dist/.stamp # keeps the launcher from building again
+  mv "$logs/build.started" app/cli/target/dist/.stamp # keeps the launcher from building again
   set -- -Dgridspace.test.distribution=true "$@"
 fi
 run_tests "$@"

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class IncrementalBuildIT {
     private static final String PROBE = "client-lib/protocol/src/main/java/org/gridspace/common/Probe.java";
+    private static final String RESOURCE = "client-lib/protocol/src/main/resources/probe.txt";
     private static final String PROBE_TEST = "policy/src/test/java/ProbeTest.java";
 
     @TempDir
@@ -43,11 +44,14 @@ class IncrementalBuildIT {
     void test_ofOneClass_compilesOnlyWhatHasChangedAndSeesEveryEdit() throws Exception {
         SourceCheckout.copyTo(checkout);
         writeProbe(1);
+        Files.createDirectories(checkout.resolve(RESOURCE).getParent());
+        Files.createFile(checkout.resolve(RESOURCE));
         Files.writeString(checkout.resolve(PROBE_TEST), """
                 class ProbeTest {
                     @org.junit.jupiter.api.Test
                     void value() {
                         assert org.gridspace.common.Probe.VALUE == Integer.getInteger("expected");
+                        assert (ProbeTest.class.getResource("/probe.txt") == null) == Boolean.getBoolean("deleted");
                     }
                 }""");
         assertThat(test(0, "test", "-Dexpected=1", "ProbeTest"))
@@ -59,6 +63,9 @@ class IncrementalBuildIT {
         writeProbe(2);
         test(0, "test", "BackoffTest"); // builds the edit, but not the modules that depend on it
         test(0, "test", "-Dexpected=2", "ProbeTest");
+
+        Files.delete(checkout.resolve(RESOURCE));
+        test(0, "test", "-Dexpected=2", "-Ddeleted=true", "ProbeTest");
 
         Files.delete(checkout.resolve(PROBE));
         assertThat(test(1, "test", "-Dexpected=2", "ProbeTest")).contains("ProbeTest.java", "cannot find symbol");

@@ -46,9 +46,10 @@ class NewestJdkIT {
         leaveBuildOfAnEarlierLayout();
         Path launcher = checkout.resolve("gridspace");
 
-        // The object codec depends on the JDK version more than any other module.
-        try (Launched tests =
-                Launched.byLauncher(launcher, newestJdk(), checkout, "test", "-Dforks=1", "client-lib/codec")) {
+        // The object codec depends on the JDK version more than any other module. Naming ArchitectureTest also compiles
+        // the tests of the other modules, and builds the distribution.
+        try (Launched tests = Launched.byLauncher(
+                launcher, newestJdk(), checkout, "test", "-Dforks=1", "client-lib/codec", "ArchitectureTest")) {
             assertThat(tests.awaitExit(Duration.ofMinutes(25)))
                     .as("%s %s", tests.out(), tests.err())
                     .isZero();
