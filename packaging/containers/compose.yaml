@@ -1,4 +1,4 @@
-# A secured grid with a tracker, three hosts that replicate the space `jobs`, and workers. See docs/operations/cluster-setup.md.
+# A secured grid with a tracker, three hosts that replicate the space `jobs`, and workers. See docs/operations/containers.md.
 #   ./keys.sh tracker && docker compose up --detach --scale worker=4
 name: gridspace
 

@@ -1,4 +1,4 @@
-# A secured grid with a tracker, three hosts that replicate the space `jobs`, and workers. See docs/operations/cluster-setup.md.
+# A secured grid with a tracker, three hosts that replicate the space `jobs`, and workers. See docs/operations/containers.md.
 #   ./keys.sh tracker-0.gridspace
 #   for file in keys/*.tar; do kubectl create secret generic "gridspace-$(basename "$file" .tar)" --from-file "$file"; done
 #   kubectl apply -f kubernetes.yaml
