@@ -1,6 +1,9 @@
 package org.gridspace.graph;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes a reference field, even if its module is not open to reflection. Immutable. */
@@ -28,6 +31,30 @@ public final class UnsafeFieldAccessor {
     /** Returns the value of a static field, or null if the field is primitive or its class is not initialized yet. */
     public static @Nullable Object constant(Field field) {
         return field.getType().isPrimitive() ? null : UnsafeAccess.constant(field);
+    }
+
+    /** Returns the values in the reference fields of any object. Skips fields whose class has an unresolvable field type. */
+    public static List<@Nullable Object> references(Object holder) {
+        ObjectGraph.requireSupported();
+        List<@Nullable Object> values = new ArrayList<>();
+        for (Class<?> each = holder.getClass(); each != null; each = each.getSuperclass()) {
+            for (Field field : declaredFields(each)) {
+                if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
+                    long offset = UnsafeAccess.offset(field);
+                    values.add(
+                            offset < 0 ? SerializedField.reflected(field, holder) : UnsafeAccess.get(holder, offset));
+                }
+            }
+        }
+        return values;
+    }
+
+    private static Field[] declaredFields(Class<?> type) {
+        try {
+            return type.getDeclaredFields();
+        } catch (LinkageError e) {
+            return new Field[0];
+        }
     }
 
     /** Returns the declared type of the field. */

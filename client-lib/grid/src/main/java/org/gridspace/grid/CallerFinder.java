@@ -3,8 +3,8 @@ package org.gridspace.grid;
 import org.gridspace.weaving.GridspaceClassDetector;
 
 /**
- * Finds the application class that requests a named shared object from the grid. The object may contain instances of
- * that application's classes. Stateless.
+ * Finds the application class that calls the grid, for example to create an executor or to request a named shared
+ * object, which may contain instances of that application's classes. Stateless.
  */
 final class CallerFinder {
     private static final StackWalker CALLERS = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);

@@ -116,7 +116,7 @@ final class JobEntryWriter {
         try {
             return session.packer().pack(task, future.program(), resources(future), captured);
         } catch (IllegalArgumentException e) {
-            throw WrapperTaskAdvice.adapt(e, future.program());
+            throw WrapperTaskAdvice.adapt(e, TaskFuture.functionOf(task).getClass());
         }
     }
 

@@ -18,7 +18,7 @@ import org.gridspace.code.ResourceReferences;
  * The package prefixes and resource names that distinguish the program's own files from library files and unrelated
  * files. Immutable.
  *
- * @param projects the {@linkplain #projectOf projects} of the task's class and of the main class
+ * @param projects the {@linkplain ClassShippingRules#projectOf projects} of the task's class and of the main class
  * @param resourceNames the names of the resources that the task's class loads
  */
 record OwnFileCriteria(SortedSet<String> projects, SortedSet<String> resourceNames) {
@@ -26,7 +26,6 @@ record OwnFileCriteria(SortedSet<String> projects, SortedSet<String> resourceNam
     static final OwnFileCriteria UNKNOWN =
             new OwnFileCriteria(Collections.emptySortedSet(), Collections.emptySortedSet());
 
-    private static final Pattern DOMAIN = Pattern.compile("(com|org|net|edu|gov|dev|info|biz|[a-z]{2})/.+");
     private static final Pattern MAIN_CLASS = Pattern.compile("[\\w$]+(\\.[\\w$]+)*");
 
     private static final ClassValue<OwnFileCriteria> BY_TASK_CLASS = new ClassValue<>() {
@@ -42,10 +41,10 @@ record OwnFileCriteria(SortedSet<String> projects, SortedSet<String> resourceNam
     }
 
     private static OwnFileCriteria create(Class<?> task) {
-        SortedSet<String> projects = new TreeSet<>(Set.of(projectOf(task.getName())));
+        SortedSet<String> projects = new TreeSet<>(Set.of(ClassShippingRules.projectOf(task.getName())));
         String main = mainClass();
         if (!main.startsWith("org.gridspace.")) {
-            projects.add(projectOf(main));
+            projects.add(ClassShippingRules.projectOf(main));
         }
         SortedSet<String> names = new TreeSet<>();
         for (Class<?> each : List.of(task, task.getNestHost())) {
@@ -77,15 +76,6 @@ record OwnFileCriteria(SortedSet<String> projects, SortedSet<String> resourceNam
         String first = command.split(" ", 2)[0];
         String name = first.substring(first.indexOf('/') + 1); // a module's name may come first
         return MAIN_CLASS.matcher(name).matches() ? name : "";
-    }
-
-    /**
-     * Returns the package prefix that identifies a class's project: {@code com/acme} for {@code com.acme.shop.Order},
-     * {@code shop} for {@code shop.orders.Order}, and an empty string for the unnamed package.
-     */
-    static String projectOf(String className) {
-        String prefix = ClassShippingRules.packagePrefix(className);
-        return DOMAIN.matcher(prefix).matches() ? prefix : prefix.split("/", 2)[0];
     }
 
     /** Returns whether a project is the program. No library uses the unnamed package. */

@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.gridspace.code.ClassShippingRules;
+import org.gridspace.code.PublishedJarDetector;
 import org.gridspace.travel.SecretDetector;
 
 /**
@@ -68,7 +70,7 @@ final class ResourceAllowList {
         Set<String> projects = new HashSet<>();
         for (String name : names) {
             if (name.endsWith(".class") && !name.endsWith("module-info.class") && !name.startsWith("META-INF/")) {
-                projects.add(OwnFileCriteria.projectOf(name.substring(0, name.lastIndexOf('.'))));
+                projects.add(ClassShippingRules.projectOf(name.substring(0, name.lastIndexOf('.'))));
             } else if (ResourceNameClassifier.isTranslation(name)) {
                 translatedBundles.add(ResourceNameClassifier.bundleName(name));
             }
@@ -82,7 +84,8 @@ final class ResourceAllowList {
 
     /** Returns the list for a jar, given its file and its content. */
     static ResourceAllowList ofJar(Path file, JarContent jar, OwnFileCriteria program) throws IOException {
-        return new ResourceAllowList(jar.names(), jar::open, PublishedJarDetector.isPublished(file, jar), program, 0);
+        return new ResourceAllowList(
+                jar.names(), jar::open, PublishedJarDetector.isPublished(file, jar.names(), jar::open), program, 0);
     }
 
     /** Returns the list for a folder, all of whose files belong to the program. */
@@ -157,7 +160,7 @@ final class ResourceAllowList {
             return !hasOwnFiles
                     && PACKAGE_PATH.matcher(path).matches()
                     && (path.endsWith(".xml") || !ResourceNameClassifier.hasConfigurationType(path))
-                    && !program.owns(OwnFileCriteria.projectOf(ResourceNameClassifier.folder(path) + "X"));
+                    && !program.owns(ClassShippingRules.projectOf(ResourceNameClassifier.folder(path) + "X"));
         }
         List<String> words = ResourceNameClassifier.wordsOf(path);
         return path.startsWith("META-INF/") && !ResourceNameClassifier.hasConfigurationType(path)

@@ -35,6 +35,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     private final String name;
     private final transient JvmKeepAlive callbacks;
     private final transient Consumer<SpaceExecutor> onClose;
+    private final transient Class<?> creator = CallerFinder.callerClass();
     /**
      * The future that the JDK last requested on this thread and will pass to {@code execute} next, possibly wrapped.
      * See {@link JdkFutureCommand}.
@@ -226,7 +227,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     }
 
     private <T extends @Nullable Object> TaskFuture<T> future(Callable<T> task) {
-        return new TaskFuture<>(Objects.requireNonNull(task), callbacks);
+        return new TaskFuture<>(Objects.requireNonNull(task), TaskFuture.programOf(task, creator), callbacks);
     }
 
     @SuppressWarnings("NullAway") // the future of a Runnable returns null
@@ -235,7 +236,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     }
 
     private <T extends @Nullable Object> TaskFuture<T> future(Runnable task, T result) {
-        return new TaskFuture<>(Objects.requireNonNull(task), result, callbacks);
+        return new TaskFuture<>(Objects.requireNonNull(task), result, TaskFuture.programOf(task, creator), callbacks);
     }
 
     private <T extends @Nullable Object> TaskFuture<T> send(TaskFuture<T> task) {

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.gridspace.code.ProgramClassFinder;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.task.StageTask;
@@ -63,29 +64,40 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
     private int finishedAttempts;
     private boolean ended;
 
+    /** Creates the future of a task whose function is not a wrapper, or that is not sent. */
+    TaskFuture(Callable<V> task, Executor callbacks) {
+        this(task, functionOf(task).getClass(), callbacks);
+    }
+
+    /** Like {@link #TaskFuture(Callable, Executor)}, for a task whose value is known in advance. */
+    TaskFuture(Runnable task, V value, Executor callbacks) {
+        this(task, value, functionOf(task).getClass(), callbacks);
+    }
+
     /**
      * Creates the future of a task whose value comes from the worker.
      *
+     * @param program see {@link #programOf}
      * @param callbacks runs the actions that programs attach to the future; they may block waiting for other tasks
      */
     @SuppressWarnings("NullAway") // fixedValue is unused in this case
-    TaskFuture(Callable<V> task, Executor callbacks) {
+    TaskFuture(Callable<V> task, Class<?> program, Executor callbacks) {
         super(task);
         this.callbacks = callbacks;
         body = task;
-        program = programOf(task);
-        loader = loaderOf(task);
+        this.program = program;
+        loader = loaderOf(program);
         fixed = false;
         fixedValue = null;
     }
 
     /** Creates the future of a task whose value is known in advance. */
-    TaskFuture(Runnable task, V value, Executor callbacks) {
+    TaskFuture(Runnable task, V value, Class<?> program, Executor callbacks) {
         super(task, value);
         this.callbacks = callbacks;
         body = task;
-        program = programOf(task);
-        loader = loaderOf(task);
+        this.program = program;
+        loader = loaderOf(program);
         fixed = true;
         fixedValue = value;
     }
@@ -105,13 +117,23 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         return new TaskFuture<>(this);
     }
 
-    private static Class<?> programOf(Object task) {
-        Object stage = task instanceof StageTask.Composed composed ? composed.first() : task;
-        return (stage instanceof StageTask plain ? plain.function() : MapBatch.functionOf(stage)).getClass();
+    /**
+     * Returns the class that identifies the program of a task.
+     *
+     * @param creator the class that created the executor
+     */
+    static Class<?> programOf(Object task, Class<?> creator) {
+        return ProgramClassFinder.find(functionOf(task), creator);
     }
 
-    private static ClassLoader loaderOf(Object task) {
-        ClassLoader loader = programOf(task).getClassLoader();
+    /** Returns the object that was passed to the executor, the stage or the mapping. */
+    static Object functionOf(Object task) {
+        Object stage = task instanceof StageTask.Composed composed ? composed.first() : task;
+        return stage instanceof StageTask plain ? plain.function() : MapBatch.functionOf(stage);
+    }
+
+    private static ClassLoader loaderOf(Class<?> program) {
+        ClassLoader loader = program.getClassLoader();
         if (loader == null) {
             loader = Thread.currentThread().getContextClassLoader();
         }
@@ -124,7 +146,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         return body;
     }
 
-    /** Returns the class of the task's function, which identifies the program that it belongs to. */
+    /** Returns the class that identifies the program to which the task belongs. */
     Class<?> program() {
         return program;
     }

@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import org.gridspace.code.PublishedJarDetector;
 import org.gridspace.graph.CannotTravel;
 
 /**
@@ -61,7 +62,7 @@ final class WrapperTaskAdvice {
                 var content = new JarContent(file)) {
             Manifest manifest = jar.getManifest();
             return (manifest == null || manifest.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS) == null)
-                    && PublishedJarDetector.isPublished(file, content);
+                    && PublishedJarDetector.isPublished(file, content.names(), content::open);
         }
     }
 }

@@ -2,13 +2,12 @@ package org.gridspace.code;
 
 import java.lang.module.ModuleFinder;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import org.gridspace.weaving.GridspaceClassDetector;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +29,8 @@ public final class ClassShippingRules {
     private static final Set<String> UMBRELLA_ORGANIZATIONS =
             Set.of("apache", "codehaus", "eclipse", "github", "gitlab", "google", "sourceforge");
 
+    private static final Pattern DOMAIN = Pattern.compile("(com|org|net|edu|gov|dev|info|biz|[a-z]{2})/.+");
+
     private static final ClassValue<ClassShippingRules> RULES_BY_TASK_CLASS = new ClassValue<>() {
         @Override
         protected ClassShippingRules computeValue(Class<?> task) {
@@ -37,23 +38,23 @@ public final class ClassShippingRules {
         }
     };
 
-    private final Set<String> taskLocations;
+    private final String taskLocation;
     private final @Nullable ClassLoader loader;
-    private final Set<String> packagePrefixes;
-    private final Map<Class<?>, Boolean> programClasses = Collections.synchronizedMap(new WeakHashMap<>());
+    private final String taskPrefix;
+    private final JarClassClassifier otherPackages;
+    private final Map<Class<?>, ClassOrigin> origins = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /**
-     * Creates the rules for one task.
-     *
-     * @param taskLocations the jars and directories of the classes of the task's objects
-     * @param taskClasses the names of those classes
-     */
-    private ClassShippingRules(
-            Set<String> taskLocations, Collection<String> taskClasses, @Nullable ClassLoader loader) {
+    /** @param taskClass the internal name of the task's class, or for a lambda of the class that declares it */
+    private ClassShippingRules(String taskClass, @Nullable ClassLoader loader) {
         this.loader = loader;
-        this.taskLocations = Set.copyOf(taskLocations);
-        this.packagePrefixes =
-                taskClasses.stream().map(ClassShippingRules::packagePrefix).collect(Collectors.toUnmodifiableSet());
+        this.taskLocation = ClassFile.locationOf(taskClass, loader);
+        this.taskPrefix = packagePrefix(taskClass);
+        this.otherPackages = new JarClassClassifier(taskClass, taskLocation);
+    }
+
+    /** Returns the program's class loader. */
+    ClassLoader loader() {
+        return loader == null ? ClassLoader.getSystemClassLoader() : loader;
     }
 
     /** Returns whether the loader is the program's loader or the system class loader. */
@@ -83,41 +84,50 @@ public final class ClassShippingRules {
             return true;
         }
         return GridspaceClassDetector.has(internalName)
-                && (location.equals(LIBRARY_LOCATION) || !taskLocations.contains(location));
+                && (location.equals(LIBRARY_LOCATION) || !location.equals(taskLocation));
     }
 
-    /**
-     * Returns whether the class belongs to the program rather than to one of its libraries, so that its static fields
-     * are shipped. All classes in a directory belong to the program. A jar may also bundle libraries, so a class in a
-     * jar must have the same package prefix as the task.
-     */
-    public boolean isProgram(String internalName, String location) {
-        return !isProvidedBySandbox(internalName)
-                && !isLibrary(internalName, location)
-                && (!isJar(location) || packagePrefixes.contains(packagePrefix(internalName)));
+    /** Returns whose code a class is. All classes in a directory belong to the program, but a jar may hold libraries. */
+    ClassOrigin originOf(String internalName, String location) {
+        if (isProvidedBySandbox(internalName) || isLibrary(internalName, location)) {
+            return ClassOrigin.LIBRARY;
+        }
+        return !isJar(location) || taskPrefix.equals(packagePrefix(internalName))
+                ? ClassOrigin.PROGRAM
+                : otherPackages.originOf(internalName, location);
     }
 
-    /** Like {@link #isProgram(String, String)}, for a loaded class. */
-    public boolean isProgram(Class<?> loaded) {
-        Boolean known = programClasses.get(loaded);
+    /** Like {@link #originOf(String, String)}, for a loaded class. */
+    ClassOrigin originOf(Class<?> loaded) {
+        ClassOrigin known = origins.get(loaded);
         if (known == null) {
-            known = isProgram(loaded.getName().replace('.', '/'), ClassFile.locationOf(loaded));
-            programClasses.put(loaded, known);
+            known = originOf(loaded.getName().replace('.', '/'), ClassFile.locationOf(loaded));
+            origins.put(loaded, known);
         }
         return known;
     }
 
-    /** Returns the prefixes, such as {@code com.acme.}, that identify the program's classes in any package. */
-    Set<String> projectPrefixes() {
-        return packagePrefixes.stream()
-                .filter(prefix -> prefix.contains("/"))
-                .map(prefix -> prefix.replace('/', '.') + ".")
-                .collect(Collectors.toSet());
+    /** Returns whether the class belongs to the program rather than to a library, so that its static fields are shipped. */
+    public boolean isProgram(String internalName, String location) {
+        return originOf(internalName, location).isProgram();
     }
 
-    /** Returns whether {@code type} belongs to the same program as {@code known}. */
+    /** Like {@link #isProgram(String, String)}, for a loaded class. */
+    public boolean isProgram(Class<?> loaded) {
+        return originOf(loaded).isProgram();
+    }
+
+    /** Returns the prefixes, such as {@code com.acme.}, that identify the program's classes in any package. */
+    Set<String> projectPrefixes() {
+        return taskPrefix.contains("/") ? Set.of(taskPrefix.replace('/', '.') + ".") : Set.of();
+    }
+
+    /**
+     * Returns whether {@code type} certainly belongs to the same program as {@code known}, so that its deserialization
+     * methods may run on untrusted data.
+     */
     public static boolean isProgram(Class<?> type, Class<?> known) {
-        return type.getClassLoader() != null && forTaskClass(known).isProgram(type);
+        return type.getClassLoader() != null && forTaskClass(known).originOf(type) == ClassOrigin.PROGRAM;
     }
 
     /** Returns the rules for the objects that a task of the given class holds. */
@@ -129,12 +139,11 @@ public final class ClassShippingRules {
         String name = task.getName();
         int lambda = name.indexOf("$$Lambda");
         String home = (lambda < 0 ? name : name.substring(0, lambda)).replace('.', '/');
-        return new ClassShippingRules(
-                Set.of(ClassFile.locationOf(home, task.getClassLoader())), Set.of(home), task.getClassLoader());
+        return new ClassShippingRules(home, task.getClassLoader());
     }
 
     /** The classes of a Spring Boot jar count as a directory. Their URL has one form since version 3.2, and another before. */
-    private static boolean isJar(String location) {
+    static boolean isJar(String location) {
         return location.endsWith("!/") && !location.endsWith("/classes/!/") && !location.endsWith("/classes!/");
     }
 
@@ -142,10 +151,19 @@ public final class ClassShippingRules {
      * Returns the package prefix that identifies a project: {@code com/acme} for {@code com/acme/shop/Order}, or three
      * segments, such as {@code org/apache/commons}, where many projects share the first two.
      */
-    public static String packagePrefix(String internalName) {
+    private static String packagePrefix(String internalName) {
         String[] parts = internalName.replace('.', '/').split("/");
         int most = parts.length > 2 && UMBRELLA_ORGANIZATIONS.contains(parts[1]) ? 3 : 2;
         return String.join("/", Arrays.asList(parts).subList(0, Math.min(most, parts.length - 1)));
+    }
+
+    /**
+     * Returns the package prefix that identifies a class's project: {@code com/acme} for {@code com.acme.shop.Order},
+     * {@code shop} for {@code shop.orders.Order}, and an empty string for the unnamed package.
+     */
+    public static String projectOf(String className) {
+        String prefix = packagePrefix(className);
+        return DOMAIN.matcher(prefix).matches() ? prefix : prefix.split("/", 2)[0];
     }
 
     private static Set<String> jdkPackages() {

@@ -51,7 +51,13 @@ public final class FieldReachability {
     private static final Set<String> OBJECT_METHODS =
             Set.of("toString()Ljava/lang/String;", "equals(Ljava/lang/Object;)Z", "hashCode()I");
 
+    /** Limits the time spent in a large library of unknown origin. */
+    private static final int MAX_UNKNOWN_CLASSES = 200;
+
     private final ClassShippingRules rules;
+    private final Set<String> presumedClasses = new HashSet<>();
+    private int unknownClasses;
+    private boolean followsUnknownClasses;
     private final Map<ClassKey, Optional<ParsedClass>> trees = new HashMap<>();
     private final Set<String> seen = new HashSet<>();
     private final Set<String> instantiated = new HashSet<>();
@@ -82,6 +88,17 @@ public final class FieldReachability {
 
     public FieldReachability(ClassShippingRules rules) {
         this.rules = rules;
+    }
+
+    /** Makes the analysis treat classes of {@linkplain ClassOrigin#UNKNOWN unknown origin} like the program's. */
+    FieldReachability followingUnknownClasses() {
+        followsUnknownClasses = true;
+        return this;
+    }
+
+    /** Returns whether the code refers to a class of unknown origin. */
+    boolean usesUnknownClasses() {
+        return unknownClasses > 0;
     }
 
     private static ClassLoader loaderOf(Class<?> loaded) {
@@ -125,9 +142,7 @@ public final class FieldReachability {
             StaticInitializer initializer = seen.add("making " + field) ? StaticInitializer.of(owner.node()) : null;
             if (initializer != null) {
                 String name = field.substring(owner.name().length() + 1);
-                initializer
-                        .instructions(StaticInitializer.initializing(name))
-                        .forEach(each -> scan(each, owner.loader()));
+                initializer.instructions(StaticInitializer.initializing(name)).forEach(each -> scan(each, owner));
             }
         });
         follow();
@@ -168,7 +183,10 @@ public final class FieldReachability {
         return constants;
     }
 
-    /** Returns the string constants in the code that the task calls directly or indirectly, but not by reflection. */
+    /**
+     * Returns the string constants in the code that the task calls directly or indirectly, but not by reflection. They
+     * open system properties to untrusted workers, so classes that are only presumed to be the program's do not count.
+     */
     Set<String> strings() {
         return strings;
     }
@@ -212,9 +230,20 @@ public final class FieldReachability {
         }
         return trees.computeIfAbsent(new ClassKey(name, loader), place -> {
                     ClassFile file = ClassFile.find(name, loader);
-                    return file == null || !rules.isProgram(name, file.location()) ? Optional.empty() : readable(file);
+                    return file == null || !isFollowed(name, file) ? Optional.empty() : readable(file);
                 })
                 .orElse(null);
+    }
+
+    private boolean isFollowed(String name, ClassFile file) {
+        ClassOrigin origin = rules.originOf(name, file.location());
+        if (origin == ClassOrigin.PRESUMED_PROGRAM) {
+            presumedClasses.add(name);
+        } else if (origin == ClassOrigin.UNKNOWN) {
+            unknownClasses++;
+            return followsUnknownClasses && unknownClasses <= MAX_UNKNOWN_CLASSES;
+        }
+        return origin.isProgram();
     }
 
     private static Optional<ParsedClass> readable(ClassFile file) {
@@ -297,7 +326,7 @@ public final class FieldReachability {
         StaticInitializer initializer =
                 seen.add("initializing " + tree.name()) ? StaticInitializer.of(tree.node()) : null;
         if (initializer != null) {
-            initializer.instructions(StaticInitializer.own(tree.node())).forEach(each -> scan(each, tree.loader()));
+            initializer.instructions(StaticInitializer.own(tree.node())).forEach(each -> scan(each, tree));
         }
     }
 
@@ -317,11 +346,12 @@ public final class FieldReachability {
             return;
         }
         for (AbstractInsnNode each : method.instructions) {
-            scan(each, in.loader());
+            scan(each, in);
         }
     }
 
-    private void scan(AbstractInsnNode instruction, ClassLoader loader) {
+    private void scan(AbstractInsnNode instruction, ParsedClass in) {
+        ClassLoader loader = in.loader();
         if (instruction instanceof FieldInsnNode field) {
             boolean isStatic = field.getOpcode() == Opcodes.GETSTATIC || field.getOpcode() == Opcodes.PUTSTATIC;
             use(isStatic, field.owner, field.name, field.desc, loader);
@@ -340,7 +370,10 @@ public final class FieldReachability {
                 && constant.cst instanceof Type type
                 && type.getSort() == Type.OBJECT) {
             pending.add(() -> markClassLiteral(type.getInternalName(), loader));
-        } else if (isNeeded && instruction instanceof LdcInsnNode constant && constant.cst instanceof String text) {
+        } else if (isNeeded
+                && instruction instanceof LdcInsnNode constant
+                && constant.cst instanceof String text
+                && !presumedClasses.contains(in.name())) {
             strings.add(text);
         }
     }

@@ -68,10 +68,14 @@ final class ImmutableValues {
             return text.length() < WriteHooks.LARGE_BYTES;
         }
         return value == null
-                || IMMUTABLE_CLASSES.contains(value.getClass())
+                || isImmutableType(value.getClass())
                 || value instanceof Path
                 || value instanceof Charset
-                || value instanceof Enum<?>
-                || IS_LOGGER.get(value.getClass());
+                || value instanceof Enum<?>;
+    }
+
+    /** Returns whether a type is one of the JDK's immutable value classes, or a logger. */
+    static boolean isImmutableType(Class<?> type) {
+        return IMMUTABLE_CLASSES.contains(type) || IS_LOGGER.get(type);
     }
 }

@@ -20,9 +20,11 @@ final class ReferencedClassCollector {
         Set<String> named = new HashSet<>();
         for (ParsedClass each : reached) {
             String name = each.name().replace('/', '.');
-            packages.add(name.substring(0, Math.max(0, name.lastIndexOf('.'))));
             named.add(name);
             ClassFile file = ClassFile.find(each.name(), each.loader());
+            if (file == null || rules.originOf(each.name(), file.location()) == ClassOrigin.PROGRAM) {
+                packages.add(name.substring(0, Math.max(0, name.lastIndexOf('.'))));
+            }
             if (file != null) {
                 ClassReferences references = ClassReferences.of(file.bytes());
                 Stream.concat(references.supertypes().stream(), references.others().stream())

@@ -32,6 +32,7 @@ final class TaskAnalysis {
             UsedFields.NONE,
             null,
             false,
+            false,
             name -> true,
             Set.of(),
             new TaskCodeClasses(Set.of(), Set.of()));
@@ -42,12 +43,14 @@ final class TaskAnalysis {
     private final UsedFields usedFields;
     private final @Nullable StaticFieldCollector fields;
     private final boolean usesSharedObjects;
+    private final boolean usesUnknownClasses;
     private final Predicate<String> isExternal;
     private final TaskEnvironment environment;
     private final TaskCodeClasses named;
     private final int java;
     private final Map<Class<?>, Object[]> labels = new ConcurrentHashMap<>();
-    private @Nullable Map<String, byte[]> resources; // Guarded by this, as is the next field.
+    private @Nullable Map<String, byte[]> resources; // Guarded by this, as are the next fields.
+    private @Nullable Set<String> checkedClasses;
     private @Nullable CodeJar jar;
 
     /**
@@ -66,12 +69,14 @@ final class TaskAnalysis {
             UsedFields usedFields,
             @Nullable StaticFieldCollector fields,
             boolean usesSharedObjects,
+            boolean usesUnknownClasses,
             Predicate<String> isExternal,
             Set<String> strings,
             TaskCodeClasses named) {
         this.named = named;
         this.environment = new TaskEnvironment(strings);
         this.usesSharedObjects = usesSharedObjects;
+        this.usesUnknownClasses = usesUnknownClasses;
         this.isExternal = isExternal;
         this.classes = classes;
         this.usedFields = usedFields;
@@ -102,6 +107,7 @@ final class TaskAnalysis {
                         reachability.constants()),
                 fields,
                 shared.isShared(reachability.classes(), classes),
+                reachability.usesUnknownClasses(),
                 name -> !reachability.isProgram(name),
                 Set.copyOf(reachability.strings()),
                 ReferencedClassCollector.of(reachability.classes(), rules));
@@ -122,6 +128,20 @@ final class TaskAnalysis {
     /** Returns whether the tasks use shared objects. */
     boolean usesSharedObjects() {
         return usesSharedObjects;
+    }
+
+    /** Returns whether the tasks' code refers to a class of {@linkplain ClassOrigin#UNKNOWN unknown origin}. */
+    boolean usesUnknownClasses() {
+        return usesUnknownClasses;
+    }
+
+    /** Records the classes that {@link UnsentFieldWarnings} has seen. Returns true at first, and then if one is new. */
+    synchronized boolean markChecked(Set<String> otherClasses) {
+        if (checkedClasses == null) {
+            checkedClasses = new HashSet<>(otherClasses);
+            return true;
+        }
+        return checkedClasses.addAll(otherClasses);
     }
 
     /** Returns the oldest Java feature version that can load the tasks' classes. */

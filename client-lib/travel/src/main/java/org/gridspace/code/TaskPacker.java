@@ -36,6 +36,7 @@ public final class TaskPacker {
     private final TaskClassWeaver shared = new TaskClassWeaver();
     private final Map<TaskClasses, TaskAnalysis> kinds = newLruMap(); // Synchronized map.
     private final Map<Class<?>, LastTask> last = newLruMap(); // Synchronized map.
+    private final UnsentFieldWarnings unsentFields = new UnsentFieldWarnings();
     private final boolean areWorkersLocal;
 
     /**
@@ -142,6 +143,7 @@ public final class TaskPacker {
             TaskClasses all = graph.classes().and(values.classes());
             next = all.equals(kind.classes()) ? kind : kindOf(all, rules);
             if (next == kind && labels != null) {
+                unsentFields.check(kind, graph.libraryClasses(), rules);
                 if (previous == null || previous.kind() != kind) {
                     boolean mayBeFlat = !isWatched
                             && values.others().length == 0

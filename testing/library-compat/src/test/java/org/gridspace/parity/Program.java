@@ -52,6 +52,13 @@ final class Program {
         return new Program(main.getName(), classPath, Path.of("target", main.getSimpleName() + ".log"));
     }
 
+    /** Returns a program with the given class path, followed by Gridspace's. */
+    static Program on(List<Path> places, String mainClass, Path said) throws IOException {
+        var classPath = new ArrayList<>(places);
+        classPath.addAll(gridspace());
+        return new Program(mainClass, classPath, said);
+    }
+
     /** Compiles a library program against the dependencies that it lists. */
     static Program of(Library library) throws IOException {
         Path folder = Files.createDirectories(Path.of("target", "libraries", library.mainClass()));
@@ -63,7 +70,7 @@ final class Program {
     }
 
     /** Returns the client library's jars, from the list that the build has written. */
-    private static List<Path> gridspace() throws IOException {
+    static List<Path> gridspace() throws IOException {
         return Stream.of(Files.readString(Path.of("target", "dependencies.txt"))
                         .strip()
                         .split(File.pathSeparator))
@@ -71,7 +78,7 @@ final class Program {
                 .toList();
     }
 
-    private static void compile(Path source, Path folder, List<Path> classPath) throws IOException {
+    static void compile(Path source, Path folder, List<Path> classPath) throws IOException {
         List<String> options = List.of(
                 "-proc:none",
                 "-parameters",
@@ -81,7 +88,7 @@ final class Program {
                 "-cp",
                 joined(classPath),
                 "-sourcepath",
-                "src/test/java");
+                "src/test/java" + File.pathSeparator + "src/test/packaging");
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         var problems = new StringWriter();
         try (var files = compiler.getStandardFileManager(null, null, null)) {
@@ -101,8 +108,9 @@ final class Program {
     }
 
     /** Runs the program on a grid and returns the result of each part. */
-    Map<String, String> onGrid(String uri) throws IOException, InterruptedException {
-        return answers(List.of("-Dgridspace.uri=" + uri));
+    Map<String, String> onGrid(String uri, String... options) throws IOException, InterruptedException {
+        return answers(Stream.concat(Stream.of("-Dgridspace.uri=" + uri), Stream.of(options))
+                .toList());
     }
 
     /**

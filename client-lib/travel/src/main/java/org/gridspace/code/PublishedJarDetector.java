@@ -1,4 +1,4 @@
-package org.gridspace.grid;
+package org.gridspace.code;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Looks for evidence that a jar is or contains a published library. Package names are not used as evidence, because the
  * user's own private projects, like libraries, can have package names that differ from the program's. Stateless.
  */
-final class PublishedJarDetector {
+public final class PublishedJarDetector {
     private static final Pattern LICENSE_FILE = Pattern.compile("(?i)META-INF/(licen[sc]e|notice|copying).*");
     private static final Pattern EMBEDDED_POM = Pattern.compile("META-INF/maven/.+/pom\\.xml");
     private static final Pattern BUNDLE_HEADER = Pattern.compile("(?m)^Bundle-(License|SymbolicName):");
@@ -21,11 +21,19 @@ final class PublishedJarDetector {
     private static final Pattern DOWNLOAD_CACHE =
             Pattern.compile("/(modules-2/files-2\\.1|\\.ivy2/cache|(?i:coursier)/(cache/)?v1/https?)/");
 
+    private static final int MAX_METADATA_BYTES = 1 << 20;
+
+    /** Opens the files of a jar. */
+    @FunctionalInterface
+    public interface FileSource {
+        InputStream open(String name) throws IOException;
+    }
+
     private PublishedJarDetector() {}
 
     /** Returns whether a jar is or contains a published library, given its file and its content. */
-    static boolean isPublished(Path file, JarContent jar) throws IOException {
-        return isDownloaded(file) || hasLibraryMetadata(jar.names(), jar::open);
+    public static boolean isPublished(Path file, Collection<String> names, FileSource files) throws IOException {
+        return isDownloaded(file) || hasLibraryMetadata(names, files);
     }
 
     /** Returns whether a jar is a release that a build tool has downloaded, rather than built on this machine. */
@@ -45,7 +53,7 @@ final class PublishedJarDetector {
     }
 
     /** Returns whether the metadata of a jar has a license or describes an OSGi bundle. */
-    static boolean hasLibraryMetadata(Collection<String> names, ResourceAllowList.FileSource files) throws IOException {
+    public static boolean hasLibraryMetadata(Collection<String> names, FileSource files) throws IOException {
         for (String name : names) {
             if (LICENSE_FILE.matcher(name).matches()
                     || name.equals("META-INF/MANIFEST.MF")
@@ -57,9 +65,9 @@ final class PublishedJarDetector {
         return false;
     }
 
-    private static String text(String name, ResourceAllowList.FileSource files) throws IOException {
+    private static String text(String name, FileSource files) throws IOException {
         try (InputStream in = files.open(name)) {
-            return new String(in.readNBytes(CredentialScanner.MAX_BYTES), StandardCharsets.UTF_8);
+            return new String(in.readNBytes(MAX_METADATA_BYTES), StandardCharsets.UTF_8);
         }
     }
 }

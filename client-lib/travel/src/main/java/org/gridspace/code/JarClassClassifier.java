@@ -1,0 +1,126 @@
+package org.gridspace.code;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+
+/**
+ * Decides whether a class in a jar belongs to the program although its package prefix differs from the task's. A jar
+ * does not record who wrote a class, so the decision rests on two signs of a library: the jar has been published, and
+ * the class was compiled for an older Java than the program. Immutable.
+ */
+final class JarClassClassifier {
+    static final String PROGRAM_PACKAGES = "gridspace.program-packages";
+    static final String LIBRARY_PACKAGES = "gridspace.library-packages";
+
+    /** The class file version of Java 17, the oldest Java on which a program can use Gridspace. */
+    private static final int JAVA_17 = 61;
+
+    private static final int VERSION_OFFSET = 6;
+
+    /** The manifest attributes that few people set unless they publish the jar. */
+    private static final List<String> PUBLISHER_ATTRIBUTES = List.of("Implementation-Vendor", "Automatic-Module-Name");
+
+    /** A cache by location, because every lambda has a classifier of its own. */
+    private static final Map<String, Publication> PUBLICATIONS = new ConcurrentHashMap<>();
+
+    private final String taskClass;
+    private final String taskLocation;
+    private final List<String> programPackages = packagesIn(PROGRAM_PACKAGES);
+    private final List<String> libraryPackages = packagesIn(LIBRARY_PACKAGES);
+
+    /** The strongest evidence that a jar is or contains a published library. */
+    private enum Publication {
+        NONE,
+        NAMED_PUBLISHER,
+        LICENSED,
+        DOWNLOADED
+    }
+
+    /** @param taskClass the internal name of the task's class */
+    JarClassClassifier(String taskClass, String taskLocation) {
+        this.taskClass = taskClass;
+        this.taskLocation = taskLocation;
+    }
+
+    private static List<String> packagesIn(String property) {
+        return Stream.of(System.getProperty(property, "").split(","))
+                .filter(name -> !name.isBlank())
+                .map(name -> name.strip().replace('.', '/') + "/")
+                .toList();
+    }
+
+    /** @param location the jar of the class; see {@link ClassFile#location()} */
+    ClassOrigin originOf(String internalName, String location) {
+        if (programPackages.stream().anyMatch(internalName::startsWith)) {
+            return ClassOrigin.PRESUMED_PROGRAM;
+        } else if (libraryPackages.stream().anyMatch(internalName::startsWith)) {
+            return ClassOrigin.LIBRARY;
+        }
+        Publication publication = PUBLICATIONS.computeIfAbsent(location, JarClassClassifier::publicationOf);
+        boolean isInTaskJar = location.equals(taskLocation);
+        if (publication == Publication.DOWNLOADED && !isInTaskJar) {
+            return ClassOrigin.LIBRARY;
+        }
+        int version = versionOf(internalName, location);
+        boolean isRecent = version >= JAVA_17 || version > 0 && version == versionOf(taskClass, taskLocation);
+        String project = ClassShippingRules.projectOf(internalName);
+        if (isRecent && (project.isEmpty() || project.equals(ClassShippingRules.projectOf(taskClass)))) {
+            return ClassOrigin.PRESUMED_PROGRAM;
+        }
+        return switch (publication) {
+            case NONE -> version >= JAVA_17 ? ClassOrigin.PRESUMED_PROGRAM : ClassOrigin.UNKNOWN;
+            case NAMED_PUBLISHER -> isRecent ? ClassOrigin.UNKNOWN : ClassOrigin.LIBRARY;
+            case LICENSED, DOWNLOADED -> isRecent && isInTaskJar ? ClassOrigin.UNKNOWN : ClassOrigin.LIBRARY;
+        };
+    }
+
+    private static Publication publicationOf(String location) {
+        try {
+            JarURLConnection connection = connect(location);
+            JarFile jar = connection.getJarFile(); // not closed, because the URL handler shares it
+            Path file = ClassPathResolver.file(connection.getJarFileURL());
+            if (file != null && PublishedJarDetector.isDownloaded(file)) {
+                return Publication.DOWNLOADED;
+            }
+            List<String> names = jar.stream().map(ZipEntry::getName).toList();
+            if (PublishedJarDetector.hasLibraryMetadata(names, name -> jar.getInputStream(jar.getEntry(name)))) {
+                return Publication.LICENSED;
+            }
+            Manifest manifest = jar.getManifest();
+            boolean namesPublisher = manifest != null
+                    && PUBLISHER_ATTRIBUTES.stream()
+                            .anyMatch(name -> manifest.getMainAttributes().getValue(name) != null);
+            return namesPublisher ? Publication.NAMED_PUBLISHER : Publication.NONE;
+        } catch (IOException unreadable) {
+            return Publication.NONE; // the classes have no version either, so their origin is unknown
+        }
+    }
+
+    /** Returns the version of a class file in a jar, or 0 if it cannot be read. A multi-release jar gives its oldest. */
+    private static int versionOf(String internalName, String location) {
+        try (var in = new DataInputStream(
+                connect(location + ClassFile.pathOf(internalName)).getInputStream())) {
+            in.skipNBytes(VERSION_OFFSET);
+            return in.readUnsignedShort();
+        } catch (IOException unreadable) {
+            return 0;
+        }
+    }
+
+    private static JarURLConnection connect(String url) throws IOException {
+        if (new URL(url).openConnection() instanceof JarURLConnection jar) {
+            return jar;
+        }
+        throw new IOException(url + " is not in a jar");
+    }
+}
