@@ -9,6 +9,7 @@ import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.viewer.model.JobInspector;
 import org.gridspace.viewer.model.JobSummary;
+import org.gridspace.viewer.model.JobVerdict;
 import org.junit.jupiter.api.Test;
 
 class JobListingTest {
@@ -18,7 +19,8 @@ class JobListingTest {
 
     private static JobSummary job(String id, String name, String state, long forMillis, long overMillis) {
         return new JobSummary(
-                UUID.fromString(id), name, "farm", "", state, forMillis, overMillis, 0, 0, 0, 0, 0, 0, null);
+                UUID.fromString(id), name, "farm", "", state, forMillis, overMillis, 0, 0, 0, 0, 0, 0, null,
+ "", -1, -1, -1, new JobVerdict(JobVerdict.RUNNING, "ok", "", "", ""), List.of());
     }
 
     private static final JobSummary RENDER = job("3f2a91c0-0000-4000-8000-000000000001", "render", JobSummary.OPEN, -1);

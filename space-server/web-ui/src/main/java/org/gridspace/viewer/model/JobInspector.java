@@ -131,7 +131,13 @@ public final class JobInspector {
                 count(status.cancelled, hasStatus),
                 waiting > 0 && running == 0 && known.entry != null
                         ? why(waiting, known.entry, status, known.needs)
-                        : null);
+                        : null,
+                "",
+                hasStatus ? since : -1,
+                -1,
+                -1,
+                new JobVerdict(JobVerdict.RUNNING, "ok", "", "", ""),
+                List.of());
     }
 
     private String why(int waiting, JobEntry job, StatusEntry status, @Nullable JobNeeds needs) {

@@ -1,5 +1,6 @@
 package org.gridspace.viewer.model;
 
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param failed the number of failed tasks
  * @param cancelled the number of cancelled or withdrawn tasks
  * @param waitsFor one or two sentences that explain why tasks are queued but none is running; otherwise null
+ * @param owner the display name of its owner, or empty if unknown
+ * @param sinceMillis when its first task was submitted, in milliseconds since the epoch by the master's clock
+ * @param leftMillis an estimate of how long the submitted tasks will still take
+ * @param slots the number of slots of the workers that can run its tasks at the moment
+ * @param verdict the most important statement about the job
+ * @param notes further statements, most important first
  */
 public record JobSummary(
         UUID job,
@@ -36,7 +43,13 @@ public record JobSummary(
         int waiting,
         int failed,
         int cancelled,
-        @Nullable String waitsFor) {
+        @Nullable String waitsFor,
+        String owner,
+        long sinceMillis,
+        long leftMillis,
+        int slots,
+        JobVerdict verdict,
+        List<JobVerdict> notes) {
     /** The state of a job that may still have work to do. */
     public static final String OPEN = "open";
 
@@ -45,6 +58,11 @@ public record JobSummary(
 
     /** The state of a job whose program exited without closing it. */
     public static final String LOST = "lost";
+
+    /** Copies the list. */
+    public JobSummary {
+        notes = List.copyOf(notes);
+    }
 
     /** Returns how long ago the job started, in milliseconds. */
     public long ageMillis() {
