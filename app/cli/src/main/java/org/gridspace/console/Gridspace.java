@@ -40,6 +40,7 @@ import org.gridspace.console.command.VerifyCommand;
 import org.gridspace.console.command.WatchCommand;
 import org.gridspace.console.command.WhyCommand;
 import org.gridspace.console.command.WorkerCommand;
+import org.gridspace.console.command.WorkersCommand;
 import org.gridspace.console.command.WriteCommand;
 import org.gridspace.console.node.NodeAdminChannel;
 import org.gridspace.console.outcome.ExitCode;
@@ -186,6 +187,7 @@ public final class Gridspace implements Runnable {
         commands.put("run", RunCommand::new);
         commands.put("new", NewCommand::new);
         commands.put("jobs", JobsCommand::new);
+        commands.put("workers", WorkersCommand::new);
         commands.put("shares", SharesCommand::new);
         commands.put("logs", LogsCommand::new);
         commands.put("cancel", CancelCommand::new);

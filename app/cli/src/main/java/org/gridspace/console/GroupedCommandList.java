@@ -16,7 +16,17 @@ final class GroupedCommandList {
             new Group("Running programs", List.of("run", "jobs", "logs", "cancel")),
             new Group(
                     "Running a grid",
-                    List.of("node", "tracker", "space", "worker", "peers", "doctor", "shares", "replicas", "backup")),
+                    List.of(
+                            "node",
+                            "tracker",
+                            "space",
+                            "worker",
+                            "workers",
+                            "peers",
+                            "doctor",
+                            "shares",
+                            "replicas",
+                            "backup")),
             new Group("Securing a grid", List.of("keys", "join", "access", "policy")),
             new Group("Reading and writing entries", List.of("read", "take", "write", "watch")),
             new Group("Inspecting a space", List.of("ls", "stats", "why", "transactions", "console")),

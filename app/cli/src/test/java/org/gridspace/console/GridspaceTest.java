@@ -43,6 +43,7 @@ class GridspaceTest {
                 "stats",
                 "transactions",
                 "jobs",
+                "workers",
                 "shares",
                 "logs",
                 "cancel",

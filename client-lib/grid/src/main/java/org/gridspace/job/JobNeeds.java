@@ -40,6 +40,27 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
      */
     public static final String RESTING = "resting";
 
+    /**
+     * The worker registration attribute that accompanies {@link #RESTING} with one of {@link #BY_OWNER},
+     * {@link #NOT_FREE} and {@link #FAULT}. Workers of the previous release lack it.
+     */
+    public static final String RESTING_CAUSE = "resting-cause";
+
+    /** The worker's owner has paused it. */
+    public static final String BY_OWNER = "owner";
+
+    /** The machine is in use, or the worker's hours have ended. */
+    public static final String NOT_FREE = "not-free";
+
+    /** The worker has a fault that affects all jobs. */
+    public static final String FAULT = "fault";
+
+    /**
+     * The worker registration attribute that lists jobs whose tasks the worker has given back because of a fault. Each
+     * line has a job's ID, a space and the reason.
+     */
+    public static final String DECLINES = "declines";
+
     private static final Pattern LABEL = Pattern.compile("[a-z0-9][a-z0-9._=-]{0,62}");
     private static final int MAX_LABELS = 64;
     private static final int MAX_QUORUM = 9;

@@ -35,10 +35,16 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     /** A short timeout, so that a page quickly reports a missing space. */
     private static final WaitLimit PAGE_TIMEOUT = WaitLimit.of(Duration.ofSeconds(5));
 
+    /** How long the pollers of all spaces share one list of workers. */
+    private static final long WORKERS_FRESH_NANOS = Duration.ofMillis(500).toNanos();
+
     private final GridDiscovery discovery;
     private final WaitLimit limit;
     private final boolean isInsecure;
     private volatile @Nullable GridMember announced;
+    private volatile @Nullable WorkerList workers;
+
+    private record WorkerList(List<GridWorker> all, boolean isCurrent, long atNanos) {}
 
     /** Starts searching for trackers on the given network. */
     public GridSpaceDirectory(GridNetwork network) {
@@ -132,11 +138,25 @@ public final class GridSpaceDirectory implements SpaceDirectory {
 
     @Override
     public List<GridWorker> workers() {
-        return discovery.members().stream()
-                .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.WORKER))
-                .map(info -> GridWorker.of(info.address(), info.attributes()))
-                .toList();
+        WorkerList last = workers;
+        if (last == null || System.nanoTime() - last.atNanos > WORKERS_FRESH_NANOS) {
+            List<FoundMember> members = discovery.members(); // a tracker that answers lists at least itself
+            List<GridWorker> found = members.stream()
+                    .map(FoundMember::info)
+                    .filter(info -> info.kind().equals(MemberInfo.WORKER))
+                    .map(GridWorker::of)
+                    .toList();
+            boolean isCurrent = !members.isEmpty();
+            last = new WorkerList(isCurrent || last == null ? found : last.all, isCurrent, System.nanoTime());
+            workers = last;
+        }
+        return last.all;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        WorkerList last = workers;
+        return last == null || last.isCurrent;
     }
 
     @Override

@@ -47,6 +47,11 @@ public final class SingleSpaceDirectory implements SpaceDirectory {
     }
 
     @Override
+    public boolean isCurrent() {
+        return grid.isCurrent();
+    }
+
+    @Override
     public String commandOptions() {
         return grid.commandOptions();
     }

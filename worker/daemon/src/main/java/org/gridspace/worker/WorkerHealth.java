@@ -5,10 +5,12 @@ import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.gridspace.common.Backoff;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.QueuedTaskEntry;
@@ -36,6 +38,7 @@ final class WorkerHealth {
     private final Map<UUID, JobFaults> jobs = new ConcurrentHashMap<>();
     private final AtomicBoolean isReviewing = new AtomicBoolean();
     private volatile @Nullable WorkerFault general;
+    private volatile Set<UUID> reported = Set.of();
     private long generalPauseMillis; // guarded by this
 
     /** The faults that have stopped the tasks of one job. Guarded by the enclosing object. */
@@ -51,7 +54,7 @@ final class WorkerHealth {
         }
     }
 
-    /** @param onChange called when {@link #generalFault} has changed */
+    /** @param onChange called when {@link #generalFault} or {@link #declinedJobs} has changed; never with a lock held */
     WorkerHealth(TaskQueue line, Runnable onChange) {
         this.line = line;
         this.onChange = onChange;
@@ -73,7 +76,12 @@ final class WorkerHealth {
     }
 
     /** Takes no tasks of a job for a while, because one of them has met a fault. */
-    synchronized void record(UUID job, String name, QueuedTaskEntry task, WorkerFault fault) {
+    void record(UUID job, String name, QueuedTaskEntry task, WorkerFault fault) {
+        decline(job, name, task, fault);
+        reportDeclinedJobs();
+    }
+
+    private synchronized void decline(UUID job, String name, QueuedTaskEntry task, WorkerFault fault) {
         JobFaults its = jobs.computeIfAbsent(job, id -> new JobFaults(name));
         if (its.latest == null) {
             LOG.log(
@@ -115,6 +123,7 @@ final class WorkerHealth {
         WorkerFault latest = its.latest;
         if (latest != null && !latest.persists()) {
             recovered(its, latest);
+            reportDeclinedJobs();
         }
         synchronized (this) {
             its.pauseMillis = 0;
@@ -142,6 +151,7 @@ final class WorkerHealth {
                     recovered(its, latest);
                 }
             });
+            reportDeclinedJobs();
         } finally {
             isReviewing.set(false);
         }
@@ -185,6 +195,33 @@ final class WorkerHealth {
                 })
                 .limit(MAX_LISTED_JOBS)
                 .toList();
+    }
+
+    /** Returns the value of the registration attribute {@link org.gridspace.job.JobNeeds#DECLINES}. */
+    String declinedJobs() {
+        return unresolved().entrySet().stream()
+                .map(job -> job.getKey() + " " + text(job.getValue()))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private Map<UUID, WorkerFault> unresolved() {
+        Map<UUID, WorkerFault> faults = new HashMap<>();
+        jobs.forEach((job, its) -> {
+            WorkerFault latest = its.latest;
+            if (latest != null && faults.size() < MAX_LISTED_JOBS) {
+                faults.put(job, latest);
+            }
+        });
+        return faults;
+    }
+
+    /** Reports a change of the set of jobs, but not each repetition of a fault. */
+    private void reportDeclinedJobs() {
+        Set<UUID> declined = unresolved().keySet();
+        if (!declined.equals(reported)) {
+            reported = declined;
+            onChange.run();
+        }
     }
 
     /** Identifies a task or subtask within its job. */

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gridspace.child.image.Jdk;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.common.MachineName;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.grid.ProgramTravel;
@@ -52,6 +53,7 @@ public final class WorkerNode implements AutoCloseable {
     private static final String MACHINE = "gridspace.machine";
 
     private final UUID id;
+    private final String machine = MachineName.read();
     private final WorkerConfig config;
     private final Sandbox sandbox;
     private final TaskAdmissionPolicy admission;
@@ -271,7 +273,10 @@ public final class WorkerNode implements AutoCloseable {
     private MemberInfo info() {
         var attributes = new HashMap<>(has);
         attributes.put(Share.ATTRIBUTE, ledgerPersister.sharesAttribute());
-        attributes.put(JobNeeds.RESTING, suspensionReason());
+        String resting = suspensionReason();
+        attributes.put(JobNeeds.RESTING, resting);
+        attributes.put(JobNeeds.RESTING_CAUSE, resting.isEmpty() ? "" : suspensionCause());
+        attributes.put(JobNeeds.DECLINES, health.declinedJobs());
         attributes.values().removeIf(String::isEmpty);
         attributes.put("sandbox", sandbox.level().toString());
         attributes.put("accepts", admission.acceptsUntrusted() ? "all" : "own");
@@ -280,9 +285,14 @@ public final class WorkerNode implements AutoCloseable {
         attributes.put(TaskQueues.ATTRIBUTE, TaskQueues.VERSION);
         attributes.put("missing", String.join("; ", sandbox.missing()));
         attributes.put(OfferedJava.ATTRIBUTE, javas());
+        attributes.put(MemberInfo.MACHINE, machine);
         attributes.put("pid", String.valueOf(ProcessHandle.current().pid()));
         return new MemberInfo(
                 MemberInfo.WORKER, "worker-" + ProcessHandle.current().pid(), id, address(), attributes);
+    }
+
+    private String suspensionCause() {
+        return isPaused ? JobNeeds.BY_OWNER : suspensionReason.isEmpty() ? JobNeeds.FAULT : JobNeeds.NOT_FREE;
     }
 
     /** Returns the worker's ID, as shown in {@code /peers} and in results. */

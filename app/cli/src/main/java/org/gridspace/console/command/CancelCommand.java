@@ -11,6 +11,7 @@ import org.gridspace.client.RemoteSpace;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.viewer.model.JobCanceller;
 import org.gridspace.viewer.model.JobSummary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,10 +87,7 @@ public final class CancelCommand extends BaseCommand {
     private void end(JobSummary chosen, GridLookup grid) throws InterruptedException, RemoteException {
         if (chosen.isOpen()) {
             RemoteSpace at = grid.awaitSpace(chosen.space()).proxy();
-            var ending = new JobCanceller(at.typed(), chosen.job());
-            if (!ending.askMasterToCancel(Duration.ofMillis(timeoutMillis))) {
-                ending.cancelWithoutMaster();
-            }
+            JobCanceller.cancel(at.typed(), chosen, Duration.ofMillis(timeoutMillis));
         }
     }
 

@@ -6,15 +6,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.SpellingSuggester;
 import org.gridspace.discovery.FoundSpace;
+import org.gridspace.failure.GridUnavailable;
 import org.gridspace.viewer.model.GridWorker;
+import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.JobInspector;
 import org.gridspace.viewer.model.JobSummary;
+import org.gridspace.viewer.model.SpaceJobs;
 import org.jspecify.annotations.Nullable;
 
 /** Holds a snapshot of the jobs of a grid, oldest first, and finds a job by name or ID prefix. Immutable. */
@@ -30,20 +34,42 @@ final class JobListing {
 
     /** Reads the jobs of one space, or of all responding spaces if {@code space} is null. */
     static JobListing in(GridLookup grid, @Nullable String space) throws Exception {
+        return in(grid, space, JobAdvisor.NONE);
+    }
+
+    /** Like {@link #in(GridLookup, String)}, but adds advice to the open jobs. */
+    static JobListing in(GridLookup grid, @Nullable String space, JobAdvisor advisor) throws Exception {
         List<GridWorker> workers = grid.workers().stream()
-                .map(worker ->
-                        GridWorker.of(worker.info().address(), worker.info().attributes()))
+                .map(worker -> GridWorker.of(worker.info()))
                 .toList();
         List<FoundSpace> spaces = space == null
                 ? grid.spaces().stream()
                         .filter(found -> found.isAlive(PROBE_TIMEOUT))
                         .toList()
                 : List.of(grid.awaitSpace(space));
-        List<JobSummary> lines = new ArrayList<>();
+        List<SpaceJobs> read = new ArrayList<>();
         for (FoundSpace found : spaces) {
-            lines.addAll(new JobInspector(found.proxy(), workers).lines(System.currentTimeMillis()));
+            read.add(read(found));
+        }
+        List<JobSummary> lines = new ArrayList<>();
+        for (int i = 0; i < read.size(); i++) {
+            for (JobSummary job : read.get(i).summaries(workers, read)) {
+                lines.add(
+                        job.isOpen()
+                                ? job.withAdvice(
+                                        advisor.advise(job, spaces.get(i).proxy()))
+                                : job);
+            }
         }
         return new JobListing(lines);
+    }
+
+    private static SpaceJobs read(FoundSpace space) throws Exception {
+        try {
+            return new JobInspector().read(space.proxy().client(), System.currentTimeMillis());
+        } catch (TimeoutException e) {
+            throw new GridUnavailable("the space " + space.address().name() + " is not responding", e);
+        }
     }
 
     /** Returns all jobs. */

@@ -5,10 +5,11 @@ import java.util.List;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
+import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.JobSummary;
+import org.gridspace.viewer.model.JobVerdict;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,7 +71,7 @@ public final class JobsCommand extends BaseCommand {
     /** Reads the grid's jobs. An unreachable grid is not an error if there are background programs to list. */
     private JobListing jobs(List<BackgroundRunRegistry.Run> runs) throws Exception {
         try (GridLookup grid = network.lookup(err())) {
-            return JobListing.in(grid, space);
+            return JobListing.in(grid, space, JobAdvisor.NONE);
         } catch (GridUnavailable e) {
             if (runs.isEmpty()) {
                 throw e;
@@ -112,11 +113,11 @@ public final class JobsCommand extends BaseCommand {
         }
         table.print(out);
         for (JobSummary job : shown) {
-            String wait = job.waitsFor();
-            if (wait != null) {
+            JobVerdict verdict = job.verdict();
+            if (!job.state().equals(JobSummary.OVER) && !verdict.cause().equals(JobVerdict.RUNNING)) {
                 out.println();
                 out.println(
-                        jobs.shortId(job) + " " + job.name() + ": " + DeathCertificate.cleaned(wait, wait.length()));
+                        (jobs.shortId(job) + " " + job.name() + ": " + verdict.says() + " " + verdict.more()).strip());
             }
         }
         out.flush();

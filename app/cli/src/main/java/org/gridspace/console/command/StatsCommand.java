@@ -9,6 +9,7 @@ import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
@@ -107,7 +108,10 @@ public final class StatsCommand extends BaseCommand {
                                     + QuantityFormat.count(figures.doubtful(), "waiting request", "waiting requests")
                                     + " may never be satisfied.");
         }
-        overview.alerts().forEach(alert -> out.println(alert.says() + " " + alert.more()));
+        overview.alerts().forEach(alert -> {
+            String line = alert.says() + " " + alert.more();
+            out.println(DeathCertificate.cleaned(line, line.length()));
+        });
         out.println();
         var table = new Table("CLASS", "ENTRIES", "SIZE", "WRITTEN/S", "TAKEN/S");
         overview.classes()

@@ -19,8 +19,26 @@ class JobListingTest {
 
     private static JobSummary job(String id, String name, String state, long forMillis, long overMillis) {
         return new JobSummary(
-                UUID.fromString(id), name, "farm", "", state, forMillis, overMillis, 0, 0, 0, 0, 0, 0, null,
- "", -1, -1, -1, new JobVerdict(JobVerdict.RUNNING, "ok", "", "", ""), List.of());
+                UUID.fromString(id),
+                name,
+                "farm",
+                "",
+                state,
+                forMillis,
+                overMillis,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                null,
+                "",
+                -1,
+                -1,
+                -1,
+                new JobVerdict(JobVerdict.RUNNING, "ok", "", "", ""),
+                List.of());
     }
 
     private static final JobSummary RENDER = job("3f2a91c0-0000-4000-8000-000000000001", "render", JobSummary.OPEN, -1);

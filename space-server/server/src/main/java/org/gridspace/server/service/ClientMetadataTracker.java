@@ -39,6 +39,14 @@ final class ClientMetadataTracker {
         }
     }
 
+    /**
+     * Forgets the clients of this host's earlier term as leader. A named client without a connection would otherwise look
+     * dead although it is only about to reconnect.
+     */
+    void beginTerm() {
+        clients.clear();
+    }
+
     /** Records the name that a client has reported. */
     void introduced(long session, String name) {
         clients.put(session, new ClientInfo(name, addressOf(session), 0));

@@ -369,6 +369,7 @@ public final class SpaceService {
     private void begin() {
         leads = true;
         admission.reset();
+        inspections.clients().beginTerm();
         authorizers = null;
         quotas = new QuotaEnforcer(permits, usage, timer, this::nowMillis);
         clock = clocks.apply(engine.nowMillis());

@@ -30,15 +30,24 @@ final class ConsoleApi {
     private static final int MAX_ROWS = Question.MOST_LINES;
 
     private final LiveViewPublisher publisher;
+    private final GridApi grid;
     private final SavedFilterCache filters = new SavedFilterCache();
 
     ConsoleApi(LiveViewPublisher publisher) {
         this.publisher = publisher;
+        this.grid = new GridApi(publisher.grid());
+    }
+
+    GridApi grid() {
+        return grid;
     }
 
     /** Handles a GET request. A file result is sent as it is, and any other result as JSON. */
-    CompletableFuture<?> get(List<String> path, @Nullable BrowserLogin who) throws IOException {
-        if (path.equals(List.of("spaces"))) {
+    CompletableFuture<?> get(List<String> path, Map<String, List<String>> query, @Nullable BrowserLogin who)
+            throws IOException {
+        if (GridApi.handles(path)) {
+            return done(grid.get(path, query, who));
+        } else if (path.equals(List.of("spaces"))) {
             return done(Map.of("spaces", publisher.names(), "commandOptions", publisher.commandOptions()));
         } else if (path.equals(List.of("shares"))) {
             return done(Map.of("shares", OwnerUsageSummary.ofAll(publisher.workers())));
@@ -106,11 +115,16 @@ final class ConsoleApi {
 
     /** Returns whether a POST request modifies the space and therefore requires a login. */
     static boolean changes(List<String> path) {
-        return path.size() == 5 || path.size() == 3 && path.get(2).equals("write");
+        return GridApi.isCancellation(path)
+                || path.size() == 5
+                || path.size() == 3 && path.get(2).equals("write");
     }
 
     /** Handles a POST request that modifies the space. */
     CompletableFuture<?> change(List<String> path, JsonNode body, BrowserLogin who) throws IOException {
+        if (GridApi.isCancellation(path)) {
+            return grid.cancel(path.get(1), who);
+        }
         ConsolePermissions permission = who.in(publisher.rights(path.get(1)));
         permission.require(Right.READ);
         var editor = new SpaceEditor(reachableView(path.get(1)), permission);

@@ -172,7 +172,8 @@ final class ConsoleHandler extends SimpleChannelInboundHandler<Object> {
             }
         } else if (request.method().equals(HttpMethod.GET)) {
             BrowserLogin who = authenticator.authorizeRead(request);
-            runAsync(exchange, () -> api.get(parts, who));
+            String uri = request.uri();
+            runAsync(exchange, () -> api.get(parts, new QueryStringDecoder(uri).parameters(), who));
         } else {
             throw new HttpStatusException(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET and POST are allowed.");
         }

@@ -29,6 +29,8 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
+import org.gridspace.viewer.model.GridMonitor;
+import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.SpaceDirectory;
 
 /** The web server of the console, which serves pages to browsers and a JSON API under {@code /api}. Thread-safe. */
@@ -81,7 +83,8 @@ public final class ConsoleServer implements AutoCloseable {
                 1, new DefaultThreadFactory("gridspace-console", true), NioIoHandler.newFactory());
         var workers = new ScheduledThreadPoolExecutor(WORKERS, new DefaultThreadFactory("gridspace-console-ask", true));
         workers.setRemoveOnCancelPolicy(true);
-        var publisher = new LiveViewPublisher(spaceDirectory, workers);
+        var publisher =
+                new LiveViewPublisher(spaceDirectory, new GridMonitor(spaceDirectory, JobAdvisor.NONE), workers);
         var browsers = new DefaultChannelGroup(group.next());
         var gate = new CompletableFuture<ConsoleAuthenticator>(); // no connection is accepted before the port is known
         var api = new ConsoleApi(publisher);

@@ -5,6 +5,8 @@ import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +15,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.server.access.Right;
+import org.gridspace.viewer.model.GridMonitor;
 import org.gridspace.viewer.model.GridWorker;
 import org.gridspace.viewer.model.SpaceDirectory;
 import org.gridspace.viewer.model.SpacePoller;
@@ -29,13 +30,14 @@ import org.jspecify.annotations.Nullable;
  * seconds to keep its history, and is dropped after an hour. Thread-safe.
  */
 final class LiveViewPublisher implements AutoCloseable {
-    private static final Logger LOG = LogManager.getLogger(LiveViewPublisher.class);
+    private static final Logger LOG = System.getLogger(LiveViewPublisher.class.getName());
     private static final long TICK_MILLIS = 1_000;
     private static final int IDLE_TICKS = 10;
     private static final int MAX_VIEWERS = 256;
     private static final int EVICTION_TICKS = 3_600;
 
     private final SpaceDirectory spaceDirectory;
+    private final GridMonitor grid;
     private final ScheduledExecutorService timer;
     private final Map<String, WatchedSpace> seen = new ConcurrentHashMap<>();
 
@@ -50,8 +52,8 @@ final class LiveViewPublisher implements AutoCloseable {
         private volatile int lastViewed;
 
         WatchedSpace(String name) {
-            sight = new SpacePoller(name, spaceDirectory);
-            rights = new SpaceRightsLookup(sight);
+            sight = grid.poller(name);
+            rights = sight.rights();
         }
 
         @Override
@@ -64,14 +66,14 @@ final class LiveViewPublisher implements AutoCloseable {
                 ticks++;
                 if (!viewers.isEmpty()) {
                     lastViewed = ticks;
-                    send(ConsoleApi.JSON.writeValueAsString(sight.refresh()));
+                    send(ConsoleApi.JSON.writeValueAsString(sight.refreshIfDue()));
                 } else if (ticks - lastViewed > EVICTION_TICKS) {
                     forget(this);
                 } else if (ticks % IDLE_TICKS == 0) {
-                    sight.refresh();
+                    sight.refreshIfDue();
                 }
             } catch (RuntimeException | JsonProcessingException e) {
-                LOG.warn("cannot update the view of the space {}", sight.name(), e);
+                LOG.log(Level.WARNING, "cannot update the view of the space " + sight.name(), e);
             } finally {
                 busy.set(false);
             }
@@ -103,9 +105,17 @@ final class LiveViewPublisher implements AutoCloseable {
         }
     }
 
-    LiveViewPublisher(SpaceDirectory spaceDirectory, ScheduledExecutorService timer) {
+    LiveViewPublisher(SpaceDirectory spaceDirectory, GridMonitor grid, ScheduledExecutorService timer) {
         this.spaceDirectory = spaceDirectory;
+        this.grid = grid;
         this.timer = timer;
+        timer.scheduleWithFixedDelay(
+                grid::rememberWorkers, TICK_MILLIS, IDLE_TICKS * TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns the view of the whole grid, which shares its pollers with this object. */
+    GridMonitor grid() {
+        return grid;
     }
 
     List<String> names() {
@@ -152,7 +162,6 @@ final class LiveViewPublisher implements AutoCloseable {
         if (ticks != null) {
             ticks.cancel(false);
         }
-        space.sight.close();
     }
 
     /** Subscribes a browser to the frames of a space. Returns false if the space has too many viewers. */
@@ -170,6 +179,7 @@ final class LiveViewPublisher implements AutoCloseable {
     @Override
     public void close() {
         seen.values().forEach(this::forget);
+        grid.close();
         spaceDirectory.close();
     }
 }

@@ -3,7 +3,6 @@ package org.gridspace.viewer.model;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
@@ -16,14 +15,13 @@ final class ClientNameCache {
     private volatile Map<Long, Answer.Client> known = Map.of();
 
     /** Reloads the clients from the space. */
-    void refresh(SpaceClient space, long timeoutMillis) throws Exception {
+    void refresh(SpaceClient space) throws Exception {
         var clients = new HashMap<Long, Answer.Client>();
         long after = 0;
         boolean end = false;
         while (!end && clients.size() < MAX_CLIENTS) {
-            Answer.Clients page = space.onlooker()
-                    .look(new Question.Clients(after), Answer.Clients.class)
-                    .get(timeoutMillis, TimeUnit.MILLISECONDS);
+            Answer.Clients page =
+                    SpacePoller.get(space.onlooker().look(new Question.Clients(after), Answer.Clients.class));
             for (Answer.Client client : page.clients()) {
                 clients.put(client.client(), client);
                 after = client.client();
@@ -31,6 +29,12 @@ final class ClientNameCache {
             end = page.end();
         }
         known = clients;
+    }
+
+    /** Returns the cached clients by process, as of the given space time. */
+    SpaceSessions sessions(long nowMillis) {
+        Map<Long, Answer.Client> clients = known;
+        return new SpaceSessions(clients.values(), clients.size() < MAX_CLIENTS, nowMillis);
     }
 
     /** Returns all cached clients. */

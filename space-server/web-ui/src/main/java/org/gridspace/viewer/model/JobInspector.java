@@ -1,32 +1,31 @@
 package org.gridspace.viewer.model;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
-import net.jini.core.entry.Entry;
-import org.gridspace.client.Query;
-import org.gridspace.client.RemoteSpace;
-import org.gridspace.client.RequestRefused;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.entry.EntryType;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
 import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.JobEntry;
-import org.gridspace.job.JobNeeds;
-import org.gridspace.job.JobSpecEntry;
+import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.QueuedTaskEntry;
-import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.StatusEntry;
-import org.gridspace.viewer.diagnosis.QuantityFormat;
+import org.gridspace.job.TaskEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the jobs of a space, based on the status reports of their masters, the task leases and the available workers.
- * The cost does not depend on the number of queued tasks. Immutable.
+ * Reads the jobs of a space from their entries, the reports of their masters, the task leases and the sessions. It uses
+ * only inspection queries, whose load the space limits, and their cost does not depend on the number of queued tasks.
+ * Repeated calls read only what is new. Not thread-safe.
  */
 public final class JobInspector {
     /** Maximum number of jobs that are read. */
@@ -34,135 +33,181 @@ public final class JobInspector {
 
     private static final int MAX_NAME_LENGTH = 60;
 
-    private final RemoteSpace space;
-    private final List<GridWorker> workers;
+    /** The interval at which all reports are read again, to find those that have been removed. */
+    private static final long REREAD_MILLIS = 30_000;
 
-    /**
-     * Creates an inspector for a space.
-     *
-     * @param workers the workers of the space's grid
-     */
-    public JobInspector(RemoteSpace space, List<GridWorker> workers) {
-        this.space = space;
-        this.workers = List.copyOf(workers);
+    /** The time that a master may take between removing its job's entry and writing its last report. */
+    private static final long CLOSING_MILLIS = 3_000;
+
+    private final ClientNameCache clients;
+    private final Map<UUID, JobStatus> statuses = new LinkedHashMap<>();
+    private final Map<UUID, JobHistory> histories = new HashMap<>();
+    private Map<UUID, JobSpec> specs = Map.of();
+    private @Nullable UUID spaceId;
+    private long lastStatusEntry;
+    private long rereadAt;
+
+    /** Creates an inspector that has not read anything yet. */
+    public JobInspector() {
+        this(new ClientNameCache());
     }
 
-    /** The entries found for one job. At least one field is set. */
-    private static final class JobRecords {
-        private @Nullable JobEntry entry;
-        private @Nullable StatusEntry status;
-        private @Nullable JobNeeds needs;
+    /** @param clients is refreshed by each call of {@link #read} */
+    JobInspector(ClientNameCache clients) {
+        this.clients = clients;
+    }
+
+    /** The number of entries of each class, by which queries for classes without entries are avoided. */
+    private record Census(Answer.Figures figures, Map<Integer, EntryType> types) {
+        long entries(Class<?> type) {
+            return figures.types().stream()
+                    .filter(each -> types.getOrDefault(each.type(), EntryType.ANY).levels().stream()
+                            .anyMatch(level -> level.className().equals(type.getName())))
+                    .mapToLong(Answer.TypeFigures::entries)
+                    .sum();
+        }
     }
 
     /**
-     * Returns all known jobs, oldest first.
+     * Reads the jobs of a space.
      *
      * @param now the wall clock time in milliseconds
-     * @throws org.gridspace.failure.GridException if the space cannot be reached
+     * @throws Exception if the space cannot be reached or inspected
      */
-    public List<JobSummary> lines(long now) throws Exception {
-
-        var known = new LinkedHashMap<UUID, JobRecords>();
-        List<Query<? extends Entry>> all =
-                List.of(Query.of(JobEntry.class), Query.of(StatusEntry.class), Query.of(AnnouncementEntry.class));
-        try (Stream<Entry> entries = space.typed().contents(all)) {
-            entries.limit(3 * MAX_JOBS).forEach(entry -> note(entry, known));
-        }
-        known.values().removeIf(its -> its.entry == null && its.status == null);
-        RunningTaskCounter held = known.isEmpty() ? null : held(space);
-        List<JobSummary> lines = new ArrayList<>();
-        known.forEach((job, its) -> lines.add(line(job, its, held == null ? -1 : held.of(job), now)));
-        lines.sort(Comparator.comparingLong(JobSummary::ageMillis).reversed());
-        return lines;
+    public SpaceJobs read(SpaceClient space, long now) throws Exception {
+        return read(space, SpacePoller.get(space.onlooker().look(new Question.Figures(), Answer.Figures.class)), now);
     }
 
-    /** Adds an entry to the records of its job. A later status report replaces an earlier one. */
-    private static void note(Entry entry, Map<UUID, JobRecords> known) {
-        if (entry instanceof JobEntry job && job.job != null) {
-            JobRecords its = known.computeIfAbsent(job.job, id -> new JobRecords());
-            its.entry = job;
-            its.needs = job instanceof JobSpecEntry spec ? spec.needs().orElse(null) : its.needs;
-        } else if (entry instanceof StatusEntry status && status.job != null) {
-            known.computeIfAbsent(status.job, id -> new JobRecords()).status = status;
-        } else if (entry instanceof AnnouncementEntry announcement && announcement.job != null) {
-            known.computeIfAbsent(announcement.job, id -> new JobRecords()).needs =
-                    announcement.needs().orElse(null);
+    SpaceJobs read(SpaceClient space, Answer.Figures figures, long now) throws Exception {
+        List<Integer> numbers =
+                figures.types().stream().map(Answer.TypeFigures::type).toList();
+        var census = new Census(figures, SpacePoller.get(space.onlooker().typesOf(numbers)));
+        if (!space.address().spaceId().equals(spaceId)) { // entry IDs start again in a new space
+            spaceId = space.address().spaceId();
+            specs = Map.of();
+            rereadAt = 0;
         }
+        readSpecs(space, census);
+        readStatuses(space, census);
+        TaskLeases leases = TaskLeases.read(
+                space,
+                Stream.<Class<?>>of(QueuedTaskEntry.class, TaskEntry.class, LaterTaskEntry.class)
+                        .filter(type -> !specs.isEmpty() && census.entries(type) > 0)
+                        .toList());
+        clients.refresh(space); // last, so that it includes the clients that the entries name
+        SpaceSessions sessions = clients.sessions(figures.nowMillis());
+        return new SpaceJobs(
+                space.address().name(), findings(leases, sessions, figures.nowMillis(), now), leases, sessions);
     }
 
-    private static @Nullable RunningTaskCounter held(RemoteSpace space) throws Exception {
-        try {
-            return new RunningTaskCounter(space.client());
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RequestRefused) { // a host of the first release cannot be inspected
-                return null;
+    private void readSpecs(SpaceClient space, Census census) throws Exception {
+        Map<UUID, RowFields> entries =
+                census.entries(JobEntry.class) == 0 ? Map.of() : latest(space, JobEntry.class, 0);
+        Map<UUID, RowFields> announcements =
+                specs.keySet().containsAll(entries.keySet()) ? Map.of() : latest(space, AnnouncementEntry.class, 0);
+        Map<UUID, JobSpec> fresh = new LinkedHashMap<>();
+        for (Map.Entry<UUID, RowFields> job : entries.entrySet()) {
+            JobSpec known = specs.get(job.getKey());
+            fresh.put(
+                    job.getKey(),
+                    known != null ? known : JobSpec.read(space, job.getValue(), announcements.get(job.getKey())));
+        }
+        specs = fresh;
+    }
+
+    private void readStatuses(SpaceClient space, Census census) throws Exception {
+        long spaceNow = census.figures.nowMillis();
+        boolean rereads = Math.abs(spaceNow - rereadAt) > REREAD_MILLIS
+                || census.entries(StatusEntry.class) < statuses.size()
+                || statuses.size() > MAX_JOBS;
+        Map<UUID, RowFields> reports = census.entries(StatusEntry.class) == 0
+                ? Map.of()
+                : latest(space, StatusEntry.class, rereads ? 0 : lastStatusEntry);
+        if (rereads) {
+            statuses.clear();
+            lastStatusEntry = 0;
+            rereadAt = spaceNow;
+        }
+        reports.forEach((job, report) -> {
+            statuses.put(job, JobStatus.of(report));
+            lastStatusEntry = Math.max(lastStatusEntry, report.row().entry());
+        });
+    }
+
+    /** Returns the latest entry of a class for each job, among the entries after the given ID. */
+    private static Map<UUID, RowFields> latest(SpaceClient space, Class<?> type, long beyond) throws Exception {
+        Map<UUID, RowFields> byJob = new LinkedHashMap<>();
+        for (RowFields entry : RowFields.all(space, type, beyond, MAX_JOBS)) {
+            UUID job = entry.job();
+            if (job != null) {
+                byJob.put(job, entry);
             }
-            throw e;
         }
+        return byJob;
     }
 
-    private JobSummary line(UUID job, JobRecords known, int held, long now) {
-        StatusEntry status = known.status == null ? new StatusEntry() : known.status;
-        boolean hasStatus = known.status != null;
-        boolean isOver = Boolean.TRUE.equals(status.over);
-        String state = known.entry != null && !isOver ? JobSummary.OPEN : isOver ? JobSummary.OVER : JobSummary.LOST;
-        long since = number(status.sinceMillis, now);
-        long end = number(status.endMillis, now);
-        int submitted = count(status.submitted, hasStatus);
-        int ended = count(status.returned, hasStatus)
-                + count(status.failed, hasStatus)
-                + count(status.cancelled, hasStatus);
-        boolean isOpen = state.equals(JobSummary.OPEN);
-        int running = isOpen ? hasStatus ? Math.min(held, submitted - ended) : held : 0;
-        int waiting = !isOpen ? 0 : hasStatus ? Math.max(0, submitted - ended - Math.max(0, running)) : -1;
-        return new JobSummary(
+    private List<JobFindings> findings(TaskLeases leases, SpaceSessions sessions, long spaceNow, long now) {
+        Map<UUID, Long> leased = leases.tasksByJob();
+        Set<UUID> served = new HashSet<>();
+        for (TaskLeases.Lease lease : leases.all()) {
+            SpaceSessions.Process holder = sessions.holder(lease.client());
+            if (holder == null || !sessions.of(holder).isGone()) {
+                served.add(lease.job());
+            }
+        }
+        histories.keySet().retainAll(statuses.keySet());
+        List<JobFindings> found = new ArrayList<>();
+        specs.forEach((job, spec) -> {
+            if (!statuses.containsKey(job)) {
+                int running = (int) Math.min(Integer.MAX_VALUE, leased.getOrDefault(job, 0L));
+                long age = Math.max(0, spaceNow - spec.writtenMillis());
+                found.add(new JobFindings(
+                        job, spec, null, JobSummary.OPEN, -1, -1, -1, running, served.contains(job), age, false));
+            }
+        });
+        statuses.forEach((job, status) -> {
+            if (status.isOver()) {
+                histories.remove(job);
+                found.add(over(job, status, now));
+                return;
+            }
+            JobHistory history = histories.computeIfAbsent(job, id -> new JobHistory());
+            SpaceSessions.Presence master = sessions.of(SpaceSessions.Process.of(status.client()));
+            history.record(spaceNow, status, specs.containsKey(job), served.contains(job), master);
+            found.add(unfinished(job, status, history, leased.getOrDefault(job, 0L), served.contains(job), now));
+        });
+        return found;
+    }
+
+    private JobFindings over(UUID job, JobStatus status, long now) {
+        long end = status.endMillis() < 0 ? now : status.endMillis();
+        long overMillis = Math.max(0, now - end);
+        return new JobFindings(
+                job, null, status, JobSummary.OVER, duration(status, end), overMillis, -1, 0, false, 0, false);
+    }
+
+    private JobFindings unfinished(
+            UUID job, JobStatus status, JobHistory history, long leased, boolean isServed, long now) {
+        JobSpec spec = specs.get(job);
+        long closed = history.closedMillis();
+        boolean isOpen = spec != null || !history.isMasterGone() && closed >= 0 && closed < CLOSING_MILLIS;
+        long forMillis = duration(status, isOpen ? now : now - Math.max(0, closed));
+        return new JobFindings(
                 job,
-                name(known.entry == null ? status.name : known.entry.name),
-                space.address().name(),
-                name(status.client),
-                state,
-                hasStatus ? Math.max(0, end - since) : -1,
-                isOver ? Math.max(0, now - end) : -1,
-                submitted,
-                count(status.returned, hasStatus),
-                running,
-                waiting,
-                count(status.failed, hasStatus),
-                count(status.cancelled, hasStatus),
-                waiting > 0 && running == 0 && known.entry != null
-                        ? why(waiting, known.entry, status, known.needs)
-                        : null,
-                "",
-                hasStatus ? since : -1,
-                -1,
-                -1,
-                new JobVerdict(JobVerdict.RUNNING, "ok", "", "", ""),
-                List.of());
+                spec,
+                status,
+                isOpen ? JobSummary.OPEN : JobSummary.LOST,
+                forMillis,
+                isOpen ? -1 : closed,
+                isOpen ? history.leftMillis(status, forMillis) : -1,
+                isOpen ? (int) Math.min(leased, status.unfinished()) : 0,
+                isServed,
+                history.stalledMillis(),
+                history.isMasterGone());
     }
 
-    private String why(int waiting, JobEntry job, StatusEntry status, @Nullable JobNeeds needs) {
-        var demand = new TaskWaitReason.Requirements(
-                Objects.requireNonNullElse(status.java, QueuedTaskEntry.OLDEST_JAVA),
-                SandboxDemand.of(String.valueOf(job.sandbox)).orElse(SandboxDemand.PROCESS),
-                String.valueOf(job.owner),
-                needs,
-                job instanceof JobSpecEntry spec ? spec : null);
-        String wait = QuantityFormat.count(waiting, "task is waiting", "tasks are waiting");
-        TaskWaitReason cause = TaskWaitReason.of(wait, 0, demand, workers);
-        return cause.says() + " " + cause.more();
-    }
-
-    private static long number(@Nullable Long value, long otherwise) {
-        return value == null ? otherwise : value;
-    }
-
-    private static int count(@Nullable Integer value, boolean hasStatus) {
-        return hasStatus ? value == null ? 0 : value : -1;
-    }
-
-    /** Sanitizes a name from an untrusted source. */
-    private static String name(@Nullable String text) {
-        return text == null ? "" : shown(text);
+    private static long duration(JobStatus status, long end) {
+        return status.sinceMillis() < 0 ? 0 : Math.max(0, end - status.sinceMillis());
     }
 
     /** Returns a job name as it is displayed: sanitized and truncated. */

@@ -1,12 +1,14 @@
 package org.gridspace.viewer.model;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.gridspace.viewer.diagnosis.WaitDiagnosis;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state and task counts of a job. Unknown values are -1. Values are unknown if the space cannot be inspected, or if
- * the job was submitted with the first Gridspace release, which does not report on its jobs. Immutable.
+ * The state and task counts of a job. Unknown values are -1. Values are unknown until the job's master has
+ * reported on it. Immutable.
  *
  * @param job the job ID
  * @param name the display name
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param client the program, process and machine that submitted it, or empty if unknown
  * @param state {@code open}, {@code over}, or {@code lost} if its program exited without closing it
  * @param forMillis how long it has run
- * @param overMillis how long ago it finished
+ * @param overMillis how long ago it finished or, if it is lost, was last known to be open
  * @param submitted the number of submitted tasks
  * @param returned the number of tasks that returned a result
  * @param running the number of tasks that workers are running
@@ -67,6 +69,62 @@ public record JobSummary(
     /** Returns how long ago the job started, in milliseconds. */
     public long ageMillis() {
         return Math.max(0, forMillis) + Math.max(0, overMillis);
+    }
+
+    /** Returns how long ago a job that is not open has ended or, if that is unknown, started. */
+    long endedMillis() {
+        return overMillis < 0 ? ageMillis() : overMillis;
+    }
+
+    /**
+     * Merges advice, most important first, into this job's statements. Advice takes the first place unless the job cannot
+     * proceed, because faster tasks do not help a job that is waiting.
+     */
+    public JobSummary withAdvice(List<JobVerdict> advice) {
+        if (advice.isEmpty()) {
+            return this;
+        }
+        List<JobVerdict> all = new ArrayList<>(advice);
+        boolean isBlocked = !state.equals(OVER)
+                && verdict.needsAttention()
+                && !verdict.cause().equals(JobVerdict.WAITING);
+        all.add(isBlocked ? 0 : all.size(), verdict);
+        return with(all.get(0), all.subList(1, all.size()), leftMillis);
+    }
+
+    /** Returns this job as it is shown while its space does not respond. */
+    JobSummary inUnreachableSpace() {
+        var unknown = new JobVerdict(
+                JobVerdict.SPACE_UNREACHABLE,
+                WaitDiagnosis.BAD,
+                "The job's space " + space + " is not responding.",
+                "The counts are those of the space's last response.",
+                "Check the hosts of the space. A master waits for some time for its space to return.");
+        return with(unknown, List.of(), -1);
+    }
+
+    private JobSummary with(JobVerdict first, List<JobVerdict> others, long left) {
+        return new JobSummary(
+                job,
+                name,
+                space,
+                client,
+                state,
+                forMillis,
+                overMillis,
+                submitted,
+                returned,
+                running,
+                waiting,
+                failed,
+                cancelled,
+                waitsFor,
+                owner,
+                sinceMillis,
+                left,
+                slots,
+                first,
+                others);
     }
 
     /** Returns whether the job may still have work to do. */

@@ -1,5 +1,8 @@
 package org.gridspace.viewer.model;
 
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.viewer.diagnosis.WaitDiagnosis;
+
 /**
  * A statement about a job: its state and the cause, followed by the remedy. Immutable.
  *
@@ -16,7 +19,7 @@ public record JobVerdict(String cause, String level, String says, String evidenc
     /** No worker can run the job's tasks. */
     public static final String NO_WORKER_FITS = "no-worker-fits";
 
-    /** Each suitable worker is paused or declines the job. */
+    /** Each suitable worker is paused, declines the job or is not connected to its space. */
     public static final String WORKERS_PAUSED = "workers-paused";
 
     /** The program that submitted the job has exited or lost its connection. */
@@ -45,4 +48,21 @@ public record JobVerdict(String cause, String level, String says, String evidenc
 
     /** The job is over, and tasks were cancelled. */
     public static final String CANCELLED = "cancelled";
+
+    /** Bounds and sanitizes the texts, which quote other processes. */
+    public JobVerdict {
+        says = DeathCertificate.cleaned(says, DeathCertificate.MAX_LINE);
+        evidence = DeathCertificate.cleaned(evidence, DeathCertificate.MAX_LINE);
+        remedy = DeathCertificate.cleaned(remedy, DeathCertificate.MAX_LINE);
+    }
+
+    /** Returns whether the level is {@code bad} or {@code warn}. */
+    public boolean needsAttention() {
+        return !level.equals(WaitDiagnosis.OK);
+    }
+
+    /** Returns the evidence, followed by the remedy. */
+    public String more() {
+        return (evidence + " " + remedy).strip();
+    }
 }

@@ -20,6 +20,10 @@ final class SpaceAlerts {
     private static final long DISK_FULL_BYTES = 1 << 20;
     private static final long AMPLE_DISK_BYTES = 10L << 30;
     private static final int MAX_WAIT_ALERTS = 5;
+    private static final int MAX_JOB_ALERTS = 10;
+
+    /** How long a lost job counts as a problem. */
+    private static final long LOST_JOB_MILLIS = 600_000;
 
     private SpaceAlerts() {}
 
@@ -58,6 +62,39 @@ final class SpaceAlerts {
                         "waits/" + line.number())));
         alerts.sort(Comparator.comparingInt(alert -> WaitDiagnosis.rank(alert.level())));
         return alerts;
+    }
+
+    /** Adds an alert for each job that needs attention. It replaces the alert for that job's wait for results. */
+    static List<SpaceOverview.Alert> withJobs(List<SpaceOverview.Alert> others, List<JobSummary> jobs) {
+        List<JobSummary> troubled = jobs.stream()
+                .filter(job -> job.verdict().needsAttention() && (job.isOpen() || isRecentlyLost(job)))
+                .sorted(Comparator.comparingInt(job -> WaitDiagnosis.rank(level(job))))
+                .toList();
+        var alerts = new ArrayList<>(others);
+        for (JobSummary job : troubled.subList(0, Math.min(troubled.size(), MAX_JOB_ALERTS))) {
+            alerts.removeIf(alert ->
+                    alert.to().startsWith("waits/") && alert.says().contains(TaskWaitAnalyzer.ofJob(job.name())));
+            alerts.add(new SpaceOverview.Alert(
+                    level(job),
+                    "Job “" + job.name() + "”: " + job.verdict().says(),
+                    job.verdict().more(),
+                    "jobs/" + job.job()));
+        }
+        int more = troubled.size() - MAX_JOB_ALERTS;
+        if (more > 0) {
+            String says = QuantityFormat.count(more, "more job needs", "more jobs need") + " attention.";
+            alerts.add(new SpaceOverview.Alert(WaitDiagnosis.WARN, says, "See the list of jobs.", ""));
+        }
+        alerts.sort(Comparator.comparingInt(alert -> WaitDiagnosis.rank(alert.level())));
+        return alerts;
+    }
+
+    private static boolean isRecentlyLost(JobSummary job) {
+        return job.state().equals(JobSummary.LOST) && job.overMillis() >= 0 && job.overMillis() < LOST_JOB_MILLIS;
+    }
+
+    private static String level(JobSummary job) {
+        return job.isOpen() ? job.verdict().level() : WaitDiagnosis.WARN;
     }
 
     /**

@@ -25,6 +25,11 @@ public interface SpaceDirectory extends AutoCloseable {
     /** Returns the workers that are registered with trackers. */
     List<GridWorker> workers();
 
+    /** Returns false if no tracker answered the last call of {@link #workers}, which then returned an earlier list. */
+    default boolean isCurrent() {
+        return true;
+    }
+
     /**
      * Returns the command-line options that a command needs to find the same spaces, such as
      * {@code --tracker 127.0.0.1:4160}. May be empty.

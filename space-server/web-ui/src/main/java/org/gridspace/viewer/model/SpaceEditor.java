@@ -1,5 +1,7 @@
 package org.gridspace.viewer.model;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +19,7 @@ import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.failure.GridUnavailable;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
@@ -25,9 +28,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Performs the changes that a console user can make to a space: writing, taking and renewing entries, and ending
- * requests and transactions. If a change is not made, the exception explains why. Thread-safe; methods block.
+ * requests, transactions and jobs. If a change is not made, the exception explains why. Thread-safe; methods block.
  */
 public final class SpaceEditor {
+    /** How long a master has to cancel its job itself. */
+    private static final Duration MASTER_TIMEOUT = Duration.ofSeconds(5);
+
     private final SpacePoller sight;
 
     private final ConsolePermissions permission;
@@ -122,6 +128,19 @@ public final class SpaceEditor {
                 .values()
                 .forEach(permission::requireToChange);
         return row;
+    }
+
+    /** Cancels a job. The space would attribute this to the console's member, so only administrators may do it. */
+    public void cancelJob(JobSummary job) throws Exception {
+        permission.require(Right.ADMINISTER);
+        if (!job.isOpen()) {
+            throw new IllegalArgumentException("The job has already ended.");
+        }
+        try {
+            JobCanceller.cancel(sight.proxy().typed(), job, MASTER_TIMEOUT);
+        } catch (GridUnavailable e) {
+            throw new IOException("cannot cancel the job", e);
+        }
     }
 
     /** Cancels a blocked request of any client. */

@@ -44,7 +44,7 @@ public record SpaceOverview(
      * @param level {@code bad} or {@code warn}
      * @param says a description of the problem
      * @param more its consequences
-     * @param to the page with details, such as {@code waits/17}; may be empty
+     * @param to the page with details, such as {@code waits/17} or {@code jobs/ID}; may be empty
      */
     public record Alert(String level, String says, String more, String to) {}
 
@@ -99,6 +99,7 @@ public record SpaceOverview(
      * @param taken takes per second
      * @param version the fields that distinguish this version from other versions of the class; empty if there are no
      *     others
+     * @param internal whether the grid itself uses the class, for example for tasks and results
      */
     public record ClassFigures(
             int type,
@@ -109,7 +110,8 @@ public record SpaceOverview(
             long bytes,
             double written,
             double taken,
-            String version) {}
+            String version,
+            boolean internal) {}
 
     /**
      * A group of objects that programs, or the tasks of a job, share.

@@ -9,10 +9,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.grid.LockToken;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
@@ -26,16 +28,26 @@ public final class SpacePoller implements AutoCloseable {
     private static final long SHORT_WAIT_MILLIS = 500;
     private static final int MAX_ROUNDS = 64;
 
+    /** How long those who ask once a second share a poll. It is under a second because their timers are not exact. */
+    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
+
+    /** The interval at which a space that does not respond is looked up again, in case it has been replaced. */
+    private static final long LOOKUP_MILLIS = 10_000;
+
     private final String name;
     private final SpaceDirectory spaceDirectory;
     private final ClientNameCache names = new ClientNameCache();
     private final RateHistory history = new RateHistory();
     private final BlockedRequestMonitor waits;
     private final TaskWaitAnalyzer tasks;
+    private final SpaceRightsLookup rights = new SpaceRightsLookup(this);
     private final Object pollLock = new Object();
     // The following fields are guarded by the lock above.
     private final OperationCounter counter = new OperationCounter();
     private final OperationRateMeter rateMeter = new OperationRateMeter();
+    private final JobInspector inspector = new JobInspector(names);
+    private long startedNanos;
+    private long lookedUpAt;
     private int round;
     private List<SpaceOverview.Host> hosts = List.of();
     private List<TransactionSummary> transactions = List.of();
@@ -47,6 +59,9 @@ public final class SpacePoller implements AutoCloseable {
 
     private volatile @Nullable SpaceClient client;
     private volatile @Nullable SpaceOverview overview;
+    private volatile @Nullable SpaceJobs jobs;
+    private volatile List<SpaceOverview.Alert> otherAlerts = List.of();
+    private volatile long polledNanos = System.nanoTime();
 
     /** Creates a view that has not polled the space yet. */
     public SpacePoller(String name, SpaceDirectory spaceDirectory) {
@@ -78,6 +93,52 @@ public final class SpacePoller implements AutoCloseable {
         }
     }
 
+    /** Returns the result of the last poll, polling first unless that poll has only just started. */
+    public SpaceOverview refreshIfDue() {
+        synchronized (pollLock) {
+            SpaceOverview last = overview;
+            return last != null && System.nanoTime() - startedNanos < FRESH_NANOS ? last : refresh();
+        }
+    }
+
+    /** Returns the time since the last poll has ended or, if there has been none, since this object was created. */
+    long ageMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - polledNanos);
+    }
+
+    /** Returns the last known jobs, or null if there are none or this process may no longer read them. */
+    @Nullable
+    SpaceJobs jobs() {
+        return jobs;
+    }
+
+    /** Returns the alerts of the last poll, except those for jobs. */
+    List<SpaceOverview.Alert> otherAlerts() {
+        return otherAlerts;
+    }
+
+    /** Reads only the sessions of the space. Returns null if the last poll has failed or the space does not respond. */
+    @Nullable
+    @SuppressWarnings("checkstyle:IllegalCatch") // the next poll reports the failure
+    SpaceSessions sessions() {
+        SpaceOverview last = overview;
+        if (last == null || last.awayMillis() > 0) {
+            return null;
+        }
+        try {
+            var fresh = new ClientNameCache();
+            fresh.refresh(space());
+            return fresh.sessions(nowMillis());
+        } catch (Exception e) {
+            return null;
+        }
+    }
+
+    /** Returns the lookup for access rights in the space. */
+    public SpaceRightsLookup rights() {
+        return rights;
+    }
+
     /** Returns the operation rates of the last hour. */
     public List<?> history() {
         return history.points();
@@ -107,7 +168,7 @@ public final class SpacePoller implements AutoCloseable {
     /** Returns the open transactions, oldest first. */
     public List<TransactionSummary> transactions() throws Exception {
         SpaceClient space = space();
-        names.refresh(space, TIMEOUT_MILLIS);
+        names.refresh(space);
         return new TransactionInspector(space, names, nowMillis()).lines();
     }
 
@@ -126,7 +187,9 @@ public final class SpacePoller implements AutoCloseable {
     public SpaceOverview refresh() {
         synchronized (pollLock) {
             SpaceOverview seen;
+            startedNanos = System.nanoTime();
             try {
+                lookUpAgainIfDue();
                 seen = poll();
                 unreachableSince = 0;
                 failure = null;
@@ -137,8 +200,26 @@ public final class SpacePoller implements AutoCloseable {
                 }
                 seen = unreachable();
             }
+            polledNanos = System.nanoTime();
             overview = seen;
             return seen;
+        }
+    }
+
+    /** Replaces the session with a space that has not responded for some time, if the directory finds the space. */
+    private void lookUpAgainIfDue() throws IOException {
+        SpaceClient stale = client;
+        long now = System.currentTimeMillis();
+        if (stale != null
+                && unreachableSince != 0
+                && now - Math.max(unreachableSince, lookedUpAt) > LOOKUP_MILLIS
+                && denial() == null) {
+            try {
+                client = spaceDirectory.connect(name);
+            } finally {
+                lookedUpAt = System.currentTimeMillis();
+            }
+            stale.close();
         }
     }
 
@@ -168,6 +249,8 @@ public final class SpacePoller implements AutoCloseable {
                 denial == null
                         ? SpaceAlerts.unreachable(name, now - unreachableSince)
                         : SpaceAlerts.denied(name, denial));
+        otherAlerts = alerts;
+        jobs = denial == null ? jobs : null;
         return last == null
                 ? nothing(alerts, hosts, awayMillis)
                 : new SpaceOverview(
@@ -212,8 +295,8 @@ public final class SpacePoller implements AutoCloseable {
         counter.update(figures, place);
         Answer.Heaps heaps = get(space.onlooker().look(new Question.Heaps(), Answer.Heaps.class));
         aheadMillis = figures.nowMillis() - System.currentTimeMillis();
+        SpaceJobs found = inspector.read(space, figures, System.currentTimeMillis());
         if (round % 5 == 0) {
-            names.refresh(space, TIMEOUT_MILLIS);
             hosts = spaceDirectory.hosts(name);
             transactions = figures.transactions() == 0
                     ? List.of()
@@ -230,8 +313,10 @@ public final class SpacePoller implements AutoCloseable {
         if (hasCounted) {
             history.add(figures.nowMillis(), nanos, counter.total(), sums.entries());
         }
-        List<SpaceOverview.Alert> alerts =
-                SpaceAlerts.of(name, figures, hosts, waits.lines(), transactions, names.all());
+        otherAlerts = SpaceAlerts.of(name, figures, hosts, waits.lines(), transactions, names.all());
+        jobs = found;
+        List<SpaceOverview.Alert> alerts = SpaceAlerts.withJobs(
+                otherAlerts, found.unfinished(found.hasOpenJobs() ? spaceDirectory.workers() : List.of()));
         return new SpaceOverview(
                 name,
                 figures.nowMillis(),
@@ -268,7 +353,8 @@ public final class SpacePoller implements AutoCloseable {
                 figures.bytes(),
                 rates.written(),
                 rates.taken(),
-                versions.of(type));
+                versions.of(type),
+                type.isJobEntry() || type.className().equals(LockToken.class.getName()));
     }
 
     private SpaceOverview.Figures sums(Answer.Figures figures, List<SpaceOverview.ClassFigures> classes) {
@@ -312,6 +398,16 @@ public final class SpacePoller implements AutoCloseable {
             }
             return client;
         }
+    }
+
+    /**
+     * Returns a proxy of the space with the identity of this poller's session.
+     *
+     * @throws IOException if the space cannot be reached
+     */
+    public RemoteSpace proxy() throws IOException {
+        SpaceClient space = space();
+        return new RemoteSpace(space.address(), null, space.identity());
     }
 
     /** Explains why a request is blocked, or reports that it no longer is. */
@@ -377,6 +473,15 @@ public final class SpacePoller implements AutoCloseable {
 
     static <T> T get(CompletableFuture<T> future) throws InterruptedException, ExecutionException, TimeoutException {
         return future.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Closes the session if there has been no poll for the given time, and returns whether that is so. */
+    boolean closeIfUnused(long millis) {
+        boolean isUnused = ageMillis() > millis;
+        if (isUnused) {
+            close();
+        }
+        return isUnused;
     }
 
     @Override

@@ -12,11 +12,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SpaceRightsLookup {
     private final SpacePoller sight;
+    private final boolean fetches;
     private volatile @Nullable AccessRules known;
 
     /** Creates a lookup for the given space. */
     public SpaceRightsLookup(SpacePoller sight) {
+        this(sight, true);
+    }
+
+    private SpaceRightsLookup(SpacePoller sight, boolean fetches) {
         this.sight = sight;
+        this.fetches = fetches;
+    }
+
+    /** Returns a lookup that never blocks, because it uses the rules that this one has fetched last. */
+    public SpaceRightsLookup lastKnown() {
+        var copy = new SpaceRightsLookup(sight, false);
+        copy.known = known;
+        return copy;
     }
 
     /**
@@ -30,7 +43,9 @@ public final class SpaceRightsLookup {
     public ConsolePermissions of(Member member, boolean isOwn) throws IOException {
         SpaceOverview last = sight.overview();
         AccessRules rules = known;
-        if (rules == null || last == null || last.awayMillis() == 0) {
+        if (rules == null && !fetches) {
+            throw new IOException("the access rules of the space are not known");
+        } else if (rules == null || fetches && (last == null || last.awayMillis() == 0)) {
             rules = fetchRules(rules);
             known = rules;
         }

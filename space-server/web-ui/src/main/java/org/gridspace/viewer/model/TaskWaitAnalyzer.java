@@ -167,7 +167,12 @@ final class TaskWaitAnalyzer {
     }
 
     private static String nameOf(Tasks jobs) {
-        return " of the job “" + jobs.text("name") + "”";
+        return ofJob(JobInspector.shown(jobs.text("name")));
+    }
+
+    /** Returns the phrase by which a diagnosis names a job. */
+    static String ofJob(String name) {
+        return " of the job “" + name + "”";
     }
 
     /** Returns the fields of a job's entry that say whom it trusts, or null for a job of an earlier release. */
@@ -198,7 +203,8 @@ final class TaskWaitAnalyzer {
         String wait = tasks.count(waiting) + ofJob + (waiting == 1 ? " is waiting" : " are waiting");
         SandboxDemand level = SandboxDemand.of(tasks.text("sandbox")).orElse(SandboxDemand.PROCESS);
         var demand = new TaskWaitReason.Requirements(tasks.java(), level, tasks.text("owner"), null, specOf(jobs));
-        TaskWaitReason cause = TaskWaitReason.of(wait, running, demand, spaceDirectory.workers());
+        JobVerdict cause = TaskWaitReason.of(wait, running, demand, spaceDirectory.workers(), worker -> "")
+                .verdict();
         return explainer.because(cause.level(), cause.says(), cause.more());
     }
 }

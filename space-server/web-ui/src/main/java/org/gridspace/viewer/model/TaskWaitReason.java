@@ -3,6 +3,8 @@ package org.gridspace.viewer.model;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
@@ -15,11 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Explains why queued tasks are not running, based on the available workers. Immutable.
  *
- * @param level the severity, as in {@link WaitDiagnosis#level}
- * @param says the cause
- * @param more the consequences and possible remedies
+ * @param verdict the cause and possible remedies; its level is {@code ok} if there are available workers
+ * @param available the workers that can run the tasks at the moment
  */
-record TaskWaitReason(String level, String says, String more) {
+record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
     /**
      * The requirements that tasks place on a worker.
      *
@@ -55,34 +56,46 @@ record TaskWaitReason(String level, String says, String more) {
      *
      * @param wait the start of a sentence, such as "3 tasks are waiting"
      * @param running the number of the job's tasks that are running
+     * @param obstacle returns a phrase that says what keeps a worker from these particular tasks, or an empty string
      */
-    static TaskWaitReason of(String wait, int running, Requirements demand, List<GridWorker> workers) {
+    static TaskWaitReason of(
+            String wait,
+            int running,
+            Requirements demand,
+            List<GridWorker> workers,
+            Function<GridWorker, String> obstacle) {
         if (workers.isEmpty()) {
-            return bad(wait + ", and the grid has no worker.", "Start one with “gridspace worker”.");
+            return bad(wait + ", and the grid has no worker.", "", "Start one with “gridspace worker”.");
         }
         List<GridWorker> admitted = workers.stream().filter(demand::admits).toList();
         if (admitted.isEmpty()) {
             return bad(
                     wait + " for a trusted worker, but the grid has none.",
-                    "The job has the option trustedWorkersOnly. Start a worker of the job's owner, or name another"
-                            + " owner with the job option trust.");
+                    "The job has the option trustedWorkersOnly.",
+                    "Start a worker of the job's owner, or name another owner with the job option trust.");
         }
-        TaskWaitReason ofAll = among(admitted, wait, running, demand);
+        TaskWaitReason ofAll = among(admitted, wait, running, demand, obstacle);
         if (demand.spec() == null || ofAll.isBad()) {
             return ofAll;
         }
         List<GridWorker> current = admitted.stream()
                 .filter(worker -> worker.attributes().containsKey(TaskQueues.ATTRIBUTE))
                 .toList();
-        TaskWaitReason ofCurrent = among(current, wait, running, demand);
+        TaskWaitReason ofCurrent = among(current, wait, running, demand, obstacle);
         return ofCurrent.isBad()
                 ? bad(
                         wait + " because the workers run an earlier release than the job's program.",
+                        "",
                         "Upgrade the workers that are suitable for this job.")
                 : ofCurrent;
     }
 
-    private static TaskWaitReason among(List<GridWorker> workers, String wait, int running, Requirements demand) {
+    private static TaskWaitReason among(
+            List<GridWorker> workers,
+            String wait,
+            int running,
+            Requirements demand,
+            Function<GridWorker, String> obstacle) {
         String forWorker = wait + (demand.isForTrustedWorkersOnly() ? " for a trusted worker" : " for a worker");
         List<GridWorker> fit = workers.stream()
                 .flatMap(worker -> worker.with(demand.java()).stream())
@@ -90,6 +103,7 @@ record TaskWaitReason(String level, String says, String more) {
         if (fit.isEmpty()) {
             return bad(
                     forWorker + " with Java " + demand.java() + ", and the grid has none.",
+                    "",
                     "Start a worker on a machine with JDK " + demand.java() + " or later.");
         }
         List<GridWorker> strong =
@@ -99,9 +113,8 @@ record TaskWaitReason(String level, String says, String more) {
             return bad(
                     forWorker + " with sandbox level " + demand.level() + ", and the grid has none.",
                     "The worker at " + first.address() + " has sandbox level " + first.level()
-                            + (first.missing().isEmpty()
-                                    ? "."
-                                    : "; missing on that machine: " + first.missing() + "."));
+                            + (first.missing().isEmpty() ? "." : "; missing on that machine: " + first.missing() + "."),
+                    "Install what is missing on a worker's machine, or lower the job's sandbox option.");
         }
         if (strong.stream().noneMatch(worker -> worker.accepts(demand.owner()))) {
             return bad(
@@ -110,43 +123,94 @@ record TaskWaitReason(String level, String says, String more) {
                                     ? "the only suitable worker runs"
                                     : "each of the " + strong.size() + " suitable workers runs")
                             + " only tasks of the user who started it.",
+                    "",
                     "Start a worker of the job's owner, or one with sandbox level full, which needs Linux and"
                             + " bubblewrap. A worker's log says why it refuses the tasks of other users.");
         }
         return amongWilling(
-                strong.stream().filter(worker -> worker.accepts(demand.owner())).toList(), wait, running, demand);
+                strong.stream().filter(worker -> worker.accepts(demand.owner())).toList(),
+                wait,
+                running,
+                demand,
+                obstacle);
     }
 
     private static TaskWaitReason amongWilling(
-            List<GridWorker> workers, String wait, int running, Requirements demand) {
-        List<Map<String, String>> willing =
-                workers.stream().map(GridWorker::attributes).toList();
-        Optional<String> unmet = Optional.ofNullable(demand.needs()).flatMap(needs -> needs.unmetBy(willing));
+            List<GridWorker> workers,
+            String wait,
+            int running,
+            Requirements demand,
+            Function<GridWorker, String> obstacle) {
+        JobNeeds needs = demand.needs();
+        Optional<String> unmet = unmet(needs, workers);
         if (unmet.isPresent()) {
             return bad(
                     wait + " " + unmet.get() + ".",
                     "This requirement comes from the job's options."
-                            + (demand.isForTrustedWorkersOnly() ? " Only workers that the job trusts count." : ""));
-        } else if (willing.stream().allMatch(worker -> worker.containsKey(JobNeeds.RESTING))) {
-            return new TaskWaitReason(
-                    WaitDiagnosis.OK,
-                    wait + " until a machine is free.",
-                    "For example, one worker is not running tasks because "
-                            + willing.get(0).get(JobNeeds.RESTING) + ".");
+                            + (demand.isForTrustedWorkersOnly() ? " Only workers that the job trusts count." : ""),
+                    "Start a worker that meets it, or change the options.");
         }
-        int slots = workers.stream().mapToInt(GridWorker::slots).sum();
+        Map<Boolean, List<GridWorker>> byAvailability = workers.stream()
+                .filter(worker ->
+                        needs == null || needs.lackOf(worker.attributes()).isEmpty())
+                .collect(Collectors.partitioningBy(worker ->
+                        worker.resting().isEmpty() && obstacle.apply(worker).isEmpty()));
+        List<GridWorker> available = byAvailability.getOrDefault(true, List.of());
+        if (available.isEmpty() || unmet(needs, available).isPresent()) {
+            return unavailable(wait, byAvailability.getOrDefault(false, List.of()), available.isEmpty(), obstacle);
+        }
+        String evidence = QuantityFormat.count(running, "task is", "tasks are") + " running; the grid has "
+                + QuantityFormat.count(slots(available), "slot", "slots") + " for this job.";
         return new TaskWaitReason(
-                WaitDiagnosis.OK,
-                wait + " for a free slot.",
-                QuantityFormat.count(running, "task is", "tasks are") + " running; the grid has "
-                        + QuantityFormat.count(slots, "slot", "slots") + " for this job.");
+                new JobVerdict(JobVerdict.WAITING, WaitDiagnosis.OK, wait + " for a free slot.", evidence, ""),
+                available);
+    }
+
+    private static Optional<String> unmet(@Nullable JobNeeds needs, List<GridWorker> workers) {
+        return needs == null
+                ? Optional.empty()
+                : needs.unmetBy(workers.stream().map(GridWorker::attributes).toList());
+    }
+
+    /** @param isAll whether no suitable worker is available, rather than too few for a quorum */
+    private static TaskWaitReason unavailable(
+            String wait, List<GridWorker> workers, boolean isAll, Function<GridWorker, String> obstacle) {
+        GridWorker first = workers.get(0);
+        String why = "the worker on " + first.machine() + " "
+                + (first.resting().isEmpty() ? obstacle.apply(first) : "takes no tasks because " + first.resting());
+        boolean arePaused =
+                workers.stream().noneMatch(worker -> worker.resting().isEmpty());
+        String others = isAll
+                ? workers.size() == 1
+                        ? "It is the only suitable worker."
+                        : "None of the " + QuantityFormat.count(workers.size())
+                                + " suitable workers takes the job's tasks."
+                : "The other workers have too few different owners for the job's quorum.";
+        var verdict = new JobVerdict(
+                JobVerdict.WORKERS_PAUSED,
+                WaitDiagnosis.WARN,
+                wait + (arePaused ? " until a machine is free: " : " for an available worker: ") + why + ".",
+                others,
+                (arePaused ? "Wait" : "Read that worker's log") + ", or start another worker.");
+        return new TaskWaitReason(verdict, List.of());
+    }
+
+    private static int slots(List<GridWorker> workers) {
+        return (int) Math.min(
+                Integer.MAX_VALUE, workers.stream().mapToLong(GridWorker::slots).sum());
+    }
+
+    /** Returns the number of slots of the available workers. */
+    int slots() {
+        return slots(available);
     }
 
     private boolean isBad() {
-        return level.equals(WaitDiagnosis.BAD);
+        return verdict.level().equals(WaitDiagnosis.BAD);
     }
 
-    private static TaskWaitReason bad(String says, String more) {
-        return new TaskWaitReason(WaitDiagnosis.BAD, says, more);
+    private static TaskWaitReason bad(String says, String evidence, String remedy) {
+        return new TaskWaitReason(
+                new JobVerdict(JobVerdict.NO_WORKER_FITS, WaitDiagnosis.BAD, says, evidence, remedy), List.of());
     }
 }

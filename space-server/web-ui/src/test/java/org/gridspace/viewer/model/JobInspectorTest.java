@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import net.jini.core.entry.Entry;
-import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
 import org.gridspace.job.QueuedTaskEntry;
@@ -30,6 +33,7 @@ class JobInspectorTest {
     private static final long HOUR = 3_600_000;
     private static final long NOW = 1_000_000;
 
+    private final JobInspector inspector = new JobInspector();
     private SpaceServer server;
     private SpaceClient master;
 
@@ -42,7 +46,6 @@ class JobInspectorTest {
 
     @AfterEach
     void end() throws Exception {
-        new RemoteSpace(server.address()).client().close();
         master.close();
         server.close();
     }
@@ -85,7 +88,8 @@ class JobInspectorTest {
     }
 
     private List<JobSummary> lines(GridWorker... workers) throws Exception {
-        return new JobInspector(new RemoteSpace(server.address()), List.of(workers)).lines(NOW);
+        SpaceJobs jobs = inspector.read(master, NOW);
+        return jobs.summaries(List.of(workers), List.of(jobs));
     }
 
     private static GridWorker worker(String level) {
@@ -106,6 +110,72 @@ class JobInspectorTest {
                 .extracting(JobSummary::name, JobSummary::running, JobSummary::waiting, JobSummary::returned)
                 .containsExactlyInAnyOrder(
                         tuple("busy", 2, 298, 300), tuple("idle", 0, 300, 300), tuple("late", 1, 299, 300));
+    }
+
+    @Test
+    void leasedBatch_countsWithAllOfItsTasks() throws Exception {
+        UUID job = job("batched", 0);
+        QueuedTaskEntry batch = QueuedTaskEntry.template(job, 0);
+        batch.count = 40;
+        write(batch);
+        write(status(job, 100, 10));
+        hold(job, 1);
+        assertThat(lines(worker("full")))
+                .extracting(JobSummary::running, JobSummary::waiting)
+                .containsExactly(tuple(40, 50));
+    }
+
+    @Test
+    void master_isGoneOnlyIfItsProcessHasNoSession() throws Exception {
+        write(status(job("orphan", 1), 1, 0));
+        StatusEntry alive = status(job("alive", 1), 1, 0);
+        alive.client = Onlooker.ownName();
+        write(alive);
+        assertThat(lines())
+                .extracting(
+                        JobSummary::name,
+                        JobSummary::state,
+                        job -> job.verdict().cause())
+                .containsExactlyInAnyOrder(
+                        tuple("orphan", JobSummary.OPEN, JobVerdict.MASTER_GONE),
+                        tuple("alive", JobSummary.OPEN, JobVerdict.NO_WORKER_FITS));
+    }
+
+    @Test
+    void repeatedReads_followNewAndRemovedReports() throws Exception {
+        UUID job = UUID.randomUUID();
+        write(status(job, 5, 1));
+        assertThat(lines()).extracting(JobSummary::returned).containsExactly(1);
+        write(status(job, 5, 4));
+        assertThat(lines()).extracting(JobSummary::returned).containsExactly(4);
+        master.clear(new StatusEntry(), 10).get(30, TimeUnit.SECONDS);
+        assertThat(lines()).isEmpty();
+    }
+
+    @Test
+    void malformedReport_isBoundedAndStaysText() throws Exception {
+        StatusEntry status = status(UUID.randomUUID(), -7, Integer.MAX_VALUE);
+        status.failed = Integer.MAX_VALUE;
+        status.sinceMillis = Long.MIN_VALUE;
+        status.name = "\033[2J" + "x".repeat(1_000_000);
+        status.client = "\033[2J 1 \007";
+        write(status);
+        write(new StatusEntry());
+        JobSummary line = lines().get(0);
+        assertThat(line.name()).hasSize(60);
+        assertThat(line.toString()).doesNotContain("\033", "\007");
+        assertThat(List.of(line.submitted(), line.running(), line.waiting())).containsOnly(0);
+    }
+
+    @Test
+    void longListOfLabels_isReadCompletely() throws Exception {
+        var spec = new JobSpecEntry();
+        spec.job = UUID.randomUUID();
+        spec.requestOffers(
+                new JobNeeds(IntStream.range(0, 50).mapToObj(i -> "label-" + i).collect(Collectors.toSet()), 0, 1, 1));
+        write(spec);
+        write(status(spec.job, 3, 0));
+        assertThat(lines(current("full", "ken ken")).get(0).waitsFor()).contains("lacks the label", "label-9 ");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package org.gridspace.console.command;
+package org.gridspace.viewer.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.gridspace.console.command;
+package org.gridspace.viewer.model;
 
 import java.rmi.RemoteException;
 import java.time.Duration;
@@ -37,7 +37,7 @@ import org.gridspace.task.TaskAttempt;
  * class cancels the tasks one by one, as the master would, and removes the job's entry so that no worker continues the
  * job. Confined to one thread.
  */
-final class JobCanceller {
+public final class JobCanceller {
     /** The lease of the cancellation requests and results that this class writes. */
     private static final Duration LEASE = Duration.ofMinutes(5);
     /** The lease of the final status entry, the same as the master would use. */
@@ -62,6 +62,20 @@ final class JobCanceller {
         this.client = space.standard().client();
         this.space = space;
         this.job = job;
+    }
+
+    /**
+     * Cancels an open job.
+     *
+     * @param timeout how long to wait for the master to cancel the job itself, unless it is known to be gone
+     */
+    public static void cancel(TypedSpace space, JobSummary job, Duration timeout)
+            throws RemoteException, InterruptedException {
+        var canceller = new JobCanceller(space, job.job());
+        boolean isMasterGone = job.verdict().cause().equals(JobVerdict.MASTER_GONE);
+        if (!canceller.askMasterToCancel(isMasterGone ? Duration.ZERO : timeout)) {
+            canceller.cancelWithoutMaster();
+        }
     }
 
     private <T extends Entry> Query<T> queryForJob(Class<T> type) {

@@ -1,0 +1,61 @@
+package org.gridspace.viewer.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.gridspace.job.JobNeeds;
+import org.gridspace.viewer.diagnosis.QuantityFormat;
+import org.gridspace.viewer.diagnosis.WaitDiagnosis;
+import org.gridspace.viewer.model.GridOverview.Problem;
+
+/** Builds the problems of a grid that concern no particular space. */
+final class GridProblems {
+    static final Problem NO_TRACKER = new Problem(
+            WaitDiagnosis.WARN,
+            "No tracker is responding.",
+            "The lists of spaces and workers may be out of date, and new programs cannot find the grid.",
+            "",
+            "");
+
+    /** How long a worker that has fallen silent counts as a problem. */
+    private static final long SILENT_MILLIS = 600_000;
+
+    private static final int MAX_OF_A_KIND = 5;
+    private static final String PAGE = "workers";
+
+    private GridProblems() {}
+
+    /** @param hasOpenJobs whether any job is open; a grid without jobs and workers has simply been shut down */
+    static List<Problem> ofWorkers(List<WorkerSummary> workers, boolean hasOpenJobs) {
+        List<Problem> problems = new ArrayList<>();
+        List<WorkerSummary> silent = workers.stream()
+                .filter(worker -> worker.cause().equals(WorkerSummary.SILENT) && worker.goneMillis() < SILENT_MILLIS)
+                .toList();
+        if (!silent.isEmpty() && (hasOpenJobs || workers.stream().anyMatch(worker -> worker.goneMillis() < 0))) {
+            problems.add(silent(silent));
+        }
+        workers.stream()
+                .filter(worker -> worker.cause().equals(JobNeeds.FAULT))
+                .limit(MAX_OF_A_KIND)
+                .map(worker -> new Problem(
+                        WaitDiagnosis.WARN,
+                        "The worker on " + worker.machine() + " has a fault.",
+                        worker.says(),
+                        "",
+                        PAGE))
+                .forEach(problems::add);
+        return problems;
+    }
+
+    private static Problem silent(List<WorkerSummary> silent) {
+        List<String> machines =
+                silent.stream().map(WorkerSummary::machine).distinct().toList();
+        String where = String.join(", ", machines.subList(0, Math.min(machines.size(), MAX_OF_A_KIND)))
+                + (machines.size() > MAX_OF_A_KIND ? " and other machines" : "");
+        return new Problem(
+                WaitDiagnosis.WARN,
+                QuantityFormat.count(silent.size(), "worker", "workers") + " on " + where + " fell silent.",
+                "A worker falls silent if it is killed, or if its machine or network fails. Its tasks return to the queue.",
+                "",
+                PAGE);
+    }
+}

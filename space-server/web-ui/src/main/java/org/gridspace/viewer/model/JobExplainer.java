@@ -1,0 +1,181 @@
+package org.gridspace.viewer.model;
+
+import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
+import static org.gridspace.viewer.diagnosis.QuantityFormat.time;
+import static org.gridspace.viewer.diagnosis.WaitDiagnosis.BAD;
+import static org.gridspace.viewer.diagnosis.WaitDiagnosis.OK;
+import static org.gridspace.viewer.diagnosis.WaitDiagnosis.WARN;
+
+import java.util.List;
+import org.gridspace.client.session.ClientName;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the sentence that states what a job is doing and why. Immutable. */
+final class JobExplainer {
+    /** The time without any running task after which a job counts as waiting. Short tasks are rarely seen running. */
+    private static final long STALLED_MILLIS = 3_000;
+
+    /** The time after which a wait without a known cause needs attention. */
+    private static final long UNEXPLAINED_MILLIS = 5_000;
+
+    private final SpaceJobs space;
+    private final List<GridWorker> workers;
+    private final List<SpaceJobs> grid;
+
+    JobExplainer(SpaceJobs space, List<GridWorker> workers, List<SpaceJobs> grid) {
+        this.space = space;
+        this.workers = workers;
+        this.grid = grid;
+    }
+
+    /** Compares the requirements of an open job with the workers. */
+    TaskWaitReason reason(JobFindings job, TaskWaitReason.Requirements demand) {
+        return TaskWaitReason.of(waiting(job), job.running(), demand, workers, worker -> {
+            String declined = worker.declines(job.job());
+            if (!declined.isEmpty()) {
+                return "has given back the job's tasks: " + declined;
+            }
+            return switch (space.sessions().of(worker.process())) {
+                case DISCONNECTED -> "was killed or has lost its connection";
+                case ABSENT -> "is not connected to the job's space";
+                case CONNECTED, UNKNOWN -> "";
+            };
+        });
+    }
+
+    /** Returns the start of a sentence about the tasks that no worker is running. */
+    private static String waiting(JobFindings job) {
+        JobStatus status = job.status();
+        if (status == null) {
+            return "The job is waiting";
+        }
+        return count(job.isServed() ? job.waiting() : status.unfinished(), "task is waiting", "tasks are waiting");
+    }
+
+    /** @param reason the result of {@link #reason}, or null if the job's entry is gone */
+    JobVerdict verdict(JobFindings job, @Nullable TaskWaitReason reason) {
+        JobStatus status = job.status();
+        JobSpec spec = job.spec();
+        if (status == null) {
+            return unreported(job, reason);
+        } else if (status.isOver()) {
+            return over(job, status);
+        } else if (job.isMasterGone() || !job.isOpen()) {
+            return masterGone(job, status);
+        } else if (reason == null || spec == null || status.unfinished() == 0) {
+            return running(status);
+        } else if (!job.isServed() && reason.verdict().needsAttention()) {
+            return reason.verdict();
+        }
+        boolean isStalled = !job.isServed() && (status.ended() == 0 || job.stalledMillis() >= STALLED_MILLIS);
+        JobVerdict behind = job.waiting() == 0
+                ? null
+                : new SlotContention(space.space(), job, spec, reason.available(), grid)
+                        .verdict(waiting(job), isStalled);
+        if (behind != null) {
+            return behind;
+        }
+        return isStalled ? unexplained(job, reason) : running(status);
+    }
+
+    private static JobVerdict unreported(JobFindings job, @Nullable TaskWaitReason reason) {
+        if (job.isServed() || job.stalledMillis() < UNEXPLAINED_MILLIS) {
+            return new JobVerdict(
+                    JobVerdict.RUNNING, OK, "The job is open, and its master has not reported on it yet.", "", "");
+        } else if (reason != null && reason.verdict().needsAttention()) {
+            return reason.verdict();
+        }
+        return new JobVerdict(
+                JobVerdict.WAITING,
+                WARN,
+                "No task of the job is running, and its master has never reported on it.",
+                "",
+                "Check whether the program that submitted the job is still running.");
+    }
+
+    private static JobVerdict unexplained(JobFindings job, TaskWaitReason reason) {
+        boolean isLong = job.stalledMillis() >= UNEXPLAINED_MILLIS;
+        return new JobVerdict(
+                JobVerdict.WAITING,
+                isLong ? WARN : OK,
+                waiting(job) + " for a worker to take " + (job.waiting() == 1 ? "it." : "them."),
+                "No task of the job is running; the grid has " + count(reason.slots(), "slot", "slots") + " for it.",
+                isLong ? "Run “gridspace workers” to see whether the workers are busy, and read their logs." : "");
+    }
+
+    private static JobVerdict running(JobStatus status) {
+        String failures = status.failed() == 0 ? "" : count(status.failed(), "task has", "tasks have") + " failed.";
+        if (status.unfinished() == 0) {
+            return new JobVerdict(
+                    JobVerdict.RUNNING,
+                    OK,
+                    "The job is open, and every task submitted so far has ended.",
+                    failures,
+                    "");
+        }
+        return new JobVerdict(
+                JobVerdict.RUNNING, OK, "The job is running: " + progress(status) + " ended so far.", failures, "");
+    }
+
+    private static String progress(JobStatus status) {
+        return ofAll(status.ended(), status) + (status.ended() == 1 ? " has" : " have");
+    }
+
+    private static String ofAll(int some, JobStatus status) {
+        return count(some) + " of " + count(status.submitted(), "task", "tasks");
+    }
+
+    private static JobVerdict masterGone(JobFindings job, JobStatus status) {
+        String evidence = "According to its last report, " + progress(status) + " ended.";
+        if (!job.isMasterGone()) {
+            return new JobVerdict(
+                    JobVerdict.MASTER_GONE,
+                    BAD,
+                    "The job is lost: its master has not kept the job's entry in the space.",
+                    evidence,
+                    "See the output of the program that submitted the job.");
+        }
+        ClientName.Parsed name = ClientName.Parsed.parse(status.client());
+        var master = new HoldingClient(
+                JobInspector.shown(name.program()),
+                JobInspector.shown(name.process()),
+                JobInspector.shown(name.machine()),
+                "",
+                false);
+        return new JobVerdict(
+                JobVerdict.MASTER_GONE,
+                BAD,
+                "The master is gone: the program " + master.says() + ", is no longer connected to the space.",
+                evidence + (job.isOpen() ? " Nobody collects the results of the others." : ""),
+                job.isOpen()
+                        ? "If the program has died, start it again, and cancel this job to free the workers at once."
+                        : "Start the program again.");
+    }
+
+    private static JobVerdict over(JobFindings job, JobStatus status) {
+        String took = "It ran for " + time(job.forMillis()) + ", and " + count(status.returned(), "task", "tasks")
+                + " returned a result.";
+        if (status.failed() > 0) {
+            return new JobVerdict(
+                    JobVerdict.FAILED,
+                    BAD,
+                    "The job is over, and " + ofAll(status.failed(), status) + " failed.",
+                    took + (status.cancelled() == 0 ? "" : " " + cancelled(status) + "."),
+                    "The program has received the cause of each failure.");
+        } else if (status.cancelled() > 0) {
+            return new JobVerdict(
+                    JobVerdict.CANCELLED, OK, "The job is over, and " + cancelled(status) + ".", took, "");
+        } else if (status.unfinished() > 0) {
+            String says = "The job was ended while " + ofAll(status.unfinished(), status)
+                    + (status.unfinished() == 1 ? " was" : " were") + " unfinished.";
+            return new JobVerdict(JobVerdict.CANCELLED, OK, says, took, "");
+        }
+        String says = "The job has finished " + count(status.submitted(), "task", "tasks") + " in "
+                + time(job.forMillis()) + ".";
+        return new JobVerdict(JobVerdict.FINISHED, OK, says, "", "");
+    }
+
+    private static String cancelled(JobStatus status) {
+        return ofAll(status.cancelled(), status) + (status.cancelled() == 1 ? " was" : " were") + " cancelled";
+    }
+}

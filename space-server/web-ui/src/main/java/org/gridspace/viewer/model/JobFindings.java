@@ -1,0 +1,41 @@
+package org.gridspace.viewer.model;
+
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one poll of a space has found out about a job. Times are in milliseconds, and -1 if unknown. Immutable.
+ *
+ * @param spec the job's entry, or null if it is no longer in the space
+ * @param status the master's last report, or null if there is none
+ * @param state the state, as in {@link JobSummary#state}
+ * @param running the number of leased tasks
+ * @param isServed whether a worker that has not lost its connection has leased a task or subtask
+ * @param stalledMillis how long no task has been running or has ended
+ */
+record JobFindings(
+        UUID job,
+        @Nullable JobSpec spec,
+        @Nullable JobStatus status,
+        String state,
+        long forMillis,
+        long overMillis,
+        long leftMillis,
+        int running,
+        boolean isServed,
+        long stalledMillis,
+        boolean isMasterGone) {
+    boolean isOpen() {
+        return state.equals(JobSummary.OPEN);
+    }
+
+    /** Returns the number of queued tasks, or -1 if it is unknown. */
+    int waiting() {
+        return !isOpen() ? 0 : status == null ? -1 : status.unfinished() - running;
+    }
+
+    String name() {
+        String stated = spec == null ? null : spec.fields().name;
+        return stated != null ? JobInspector.shown(stated) : status == null ? "" : status.name();
+    }
+}

@@ -1,0 +1,125 @@
+package org.gridspace.viewer.model;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gridspace.viewer.diagnosis.WaitDiagnosis;
+import org.jspecify.annotations.Nullable;
+
+/** Polls one space of a {@link GridMonitor} in the background, and adds advice to its jobs. Thread-safe. */
+final class MonitoredSpace {
+    private static final Logger LOG = System.getLogger(MonitoredSpace.class.getName());
+
+    /** The age from which the result of a poll no longer describes the present. */
+    private static final long STALE_MILLIS = 5_000;
+
+    private static final int MAX_ADVISED_OPEN = 40;
+    private static final int MAX_ADVISED_ENDED = 10;
+
+    private final SpacePoller poller;
+    private final JobAdvisor advisor;
+    private final SingleFlight polling;
+    private final SingleFlight advising;
+    private final Map<UUID, List<JobVerdict>> advice = new ConcurrentHashMap<>();
+
+    MonitoredSpace(SpacePoller poller, JobAdvisor advisor, Executor threads) {
+        this.poller = poller;
+        this.advisor = advisor;
+        this.polling = new SingleFlight(threads);
+        this.advising = new SingleFlight(threads);
+    }
+
+    /**
+     * The state of the space after a poll.
+     *
+     * @param jobs the last known jobs, or null if there are none or they may not be read
+     * @param awayMillis how long the space has not been responding; 0 if it responds
+     * @param alerts the problems, except those of jobs
+     */
+    record State(
+            MonitoredSpace space,
+            @Nullable SpaceJobs jobs,
+            long awayMillis,
+            long entries,
+            List<SpaceOverview.Alert> alerts) {}
+
+    SpacePoller poller() {
+        return poller;
+    }
+
+    /** Starts a poll. The result is already complete if the space has failed before, so that nobody waits for it. */
+    CompletableFuture<?> poll() {
+        SpaceOverview last = poller.overview();
+        boolean isSlow = polling.runningMillis() > STALE_MILLIS
+                || last != null && last.awayMillis() > 0 && poller.ageMillis() < STALE_MILLIS;
+        CompletableFuture<?> poll = polling.start(poller::refreshIfDue);
+        return isSlow ? CompletableFuture.completedFuture(null) : poll;
+    }
+
+    State state() {
+        SpaceOverview last = poller.overview();
+        if (last == null || last.awayMillis() == 0 && poller.ageMillis() > STALE_MILLIS) {
+            var late = new SpaceOverview.Alert(
+                    WaitDiagnosis.WARN, "The space " + poller.name() + " has not answered yet.", "", "");
+            return new State(this, poller.jobs(), Math.max(1, polling.runningMillis()), 0, List.of(late));
+        }
+        return new State(this, poller.jobs(), last.awayMillis(), last.figures().entries(), poller.otherAlerts());
+    }
+
+    /** Starts to update the advice for the open jobs and the latest others. */
+    CompletableFuture<?> advise(List<JobSummary> jobs) {
+        boolean isSlow = advising.runningMillis() > STALE_MILLIS;
+        CompletableFuture<?> done = advising.start(() -> {
+            Set<UUID> listed = jobs.stream().map(JobSummary::job).collect(Collectors.toSet());
+            advice.keySet().retainAll(listed);
+            Stream.concat(
+                            jobs.stream().filter(JobSummary::isOpen).limit(MAX_ADVISED_OPEN),
+                            jobs.stream()
+                                    .filter(job -> !job.isOpen())
+                                    .sorted(Comparator.comparingLong(JobSummary::endedMillis))
+                                    .limit(MAX_ADVISED_ENDED))
+                    .forEach(this::update);
+        });
+        return isSlow ? CompletableFuture.completedFuture(null) : done;
+    }
+
+    @SuppressWarnings("checkstyle:IllegalCatch") // a job is worth showing without its advice
+    private void update(JobSummary job) {
+        try {
+            advice.put(job.job(), advisor.advise(job, poller.proxy()));
+        } catch (Exception e) {
+            LOG.log(Level.DEBUG, "Cannot derive advice for the job " + job.job(), e);
+        }
+    }
+
+    /** Adds the known advice to a job. */
+    JobSummary advised(JobSummary job) {
+        return job.withAdvice(advice.getOrDefault(job.job(), List.of()));
+    }
+
+    /** Adds advice to an ended job that is too old to have been given any. May block. */
+    JobSummary advisedOnRequest(JobSummary job) {
+        if (job.isOpen() || advice.containsKey(job.job()) || state().awayMillis() > 0) {
+            return job;
+        }
+        update(job);
+        return advised(job);
+    }
+
+    /** Returns the problems of a space and its jobs. */
+    static List<GridOverview.Problem> problems(State state, List<JobSummary> jobs) {
+        return SpaceAlerts.withJobs(state.alerts, state.awayMillis > 0 ? List.of() : jobs).stream()
+                .map(alert -> new GridOverview.Problem(
+                        alert.level(), alert.says(), alert.more(), state.space.poller.name(), alert.to()))
+                .toList();
+    }
+}

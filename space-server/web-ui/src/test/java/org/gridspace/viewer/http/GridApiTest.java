@@ -1,0 +1,220 @@
+package org.gridspace.viewer.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.CookieManager;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.gridspace.client.Onlooker;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.job.JobEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.StatusEntry;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
+import org.gridspace.server.net.ConnectionLimits;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.viewer.ServedSpace;
+import org.gridspace.viewer.model.GridMonitor;
+import org.gridspace.viewer.model.GridOverview;
+import org.gridspace.viewer.model.GridWorker;
+import org.gridspace.viewer.model.JobAdvisor;
+import org.gridspace.viewer.model.JobSummary;
+import org.gridspace.viewer.model.JobVerdict;
+import org.gridspace.viewer.model.SpaceDirectory;
+import org.gridspace.viewer.model.SpaceOverview;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the view of a grid that has one space, one job and no workers. */
+class GridApiTest {
+    private static final long HOUR = 3_600_000;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final UUID job = UUID.randomUUID();
+    private final HttpClient browser =
+            HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+    private SpaceServer space;
+    private SpaceClient master;
+
+    @BeforeEach
+    void start() throws Exception {
+        space = SpaceServer.start(
+                new SpaceServerConfig("farm", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
+        master = SpaceClients.shared(space.address());
+        JobEntry entry = JobEntry.template(job);
+        entry.name = "render";
+        master.write(entry, HOUR);
+        master.write(QueuedTaskEntry.template(job, 0), HOUR);
+        report(Onlooker.ownName());
+    }
+
+    private void report(String client) throws Exception {
+        master.take(StatusEntry.template(job), 0);
+        StatusEntry status = StatusEntry.template(job);
+        status.client = client;
+        status.submitted = 1;
+        master.write(status, HOUR).get(30, TimeUnit.SECONDS);
+    }
+
+    @AfterEach
+    void end() {
+        master.close();
+        space.close();
+    }
+
+    private JsonNode get(ConsoleServer console, String path) throws Exception {
+        HttpRequest request =
+                HttpRequest.newBuilder(console.uri().resolve(path)).build();
+        return ConsoleApi.JSON.readTree(
+                browser.send(request, HttpResponse.BodyHandlers.ofString()).body());
+    }
+
+    private int post(ConsoleServer console, String path, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(console.uri().resolve(path))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return browser.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+
+    private void awaitCause(ConsoleServer console, String cause) {
+        await().atMost(PATIENCE)
+                .until(
+                        () -> get(console, "/api/jobs/" + job)
+                                .at("/verdict/cause")
+                                .asText(),
+                        cause::equals);
+    }
+
+    @Test
+    void jobThatCannotProceed_isAProblemOfTheGridAndOfItsSpace() throws Exception {
+        try (var console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space), Identity.ANONYMOUS)) {
+            awaitCause(console, JobVerdict.NO_WORKER_FITS);
+            JsonNode problem = get(console, "/api/grid").at("/problems/0");
+            assertThat(problem.path("says").asText()).contains("render", "the grid has no worker");
+            assertThat(problem.path("to").asText()).isEqualTo("jobs/" + job);
+            JsonNode overview = get(console, "/api/spaces/farm");
+            assertThat(overview.at("/alerts/0/says")).isEqualTo(problem.path("says"));
+            assertThat(overview.path("classes"))
+                    .isNotEmpty()
+                    .allMatch(each -> each.path("internal").asBoolean());
+            assertThat(get(console, "/api/jobs").at("/jobs/0/waiting").asInt()).isEqualTo(1);
+            assertThat(get(console, "/api/workers").path("workers").isArray()).isTrue();
+            assertThat(get(console, "/api/jobs/nonsense").has("problem")).isTrue();
+        }
+    }
+
+    @Test
+    void cancel_needsALogin_andEndsAJobWhoseMasterIsGone() throws Exception {
+        report("Billing 17 elm");
+        try (var console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space), Identity.ANONYMOUS)) {
+            awaitCause(console, JobVerdict.MASTER_GONE);
+            String cancel = "/api/jobs/" + job + "/cancel";
+            assertThat(post(console, cancel, "{}")).isIn(401, 403);
+            post(
+                    console,
+                    "/api/unlock",
+                    "{\"key\":\"" + console.unlockedUri().getFragment().substring(2) + "\"}");
+            assertThat(post(console, cancel, "{}")).isEqualTo(200);
+            awaitCause(console, JobVerdict.CANCELLED);
+            assertThat(get(console, "/api/grid").path("problems")).isEmpty();
+            assertThat(post(console, cancel, "{}")).isEqualTo(400);
+        }
+    }
+
+    private static BrowserLogin guest(Role role) {
+        return new BrowserLogin(new Member("lab", "ken", Set.of(role), "ken"), true, () -> false);
+    }
+
+    @Test
+    void guest_seesAndCancelsOnlyWhatItsRightsAllow() throws Exception {
+        try (var monitor = new GridMonitor(new ServedSpace(space), JobAdvisor.NONE, PATIENCE)) {
+            var api = new GridApi(monitor);
+            assertThat(api.visibleTo(guest(Role.USER)).jobs()).hasSize(1);
+            assertThat(api.cancel(job.toString(), guest(Role.USER)))
+                    .failsWithin(PATIENCE)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(PolicyDenied.class);
+
+            BrowserLogin lender = guest(Role.LENDER);
+            assertThat(api.visibleTo(lender).toString()).doesNotContain("farm", "render");
+            assertThatThrownBy(() -> api.get(List.of("jobs", job.toString()), Map.of(), lender))
+                    .isInstanceOf(HttpStatusException.class);
+            assertThatThrownBy(() -> api.cancel(job.toString(), lender)).isInstanceOf(HttpStatusException.class);
+        }
+    }
+
+    /** Adds a space that never answers. */
+    private final class WithHangingSpace implements SpaceDirectory {
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+        final AtomicInteger attempts = new AtomicInteger();
+
+        @Override
+        public List<String> names() {
+            return List.of("attic", "farm");
+        }
+
+        @Override
+        public SpaceClient connect(String name) throws IOException {
+            if (name.equals("farm")) {
+                return SpaceClient.connect(space.address());
+            }
+            attempts.incrementAndGet();
+            released.join();
+            throw new IOException("no answer");
+        }
+
+        @Override
+        public List<SpaceOverview.Host> hosts(String name) {
+            return List.of();
+        }
+
+        @Override
+        public List<GridWorker> workers() {
+            return List.of();
+        }
+
+        @Override
+        public String commandOptions() {
+            return "";
+        }
+
+        @Override
+        public void close() {
+            released.complete(null);
+        }
+    }
+
+    @Test
+    void spaceThatHangs_isAProblemAndHoldsUpNothing() {
+        try (var directory = new WithHangingSpace();
+                var monitor = new GridMonitor(directory, JobAdvisor.NONE, Duration.ofMillis(200))) {
+            GridOverview view = await().atMost(PATIENCE)
+                    .until(monitor::view, seen -> !seen.jobs().isEmpty());
+            assertThat(view.jobs()).extracting(JobSummary::name).containsExactly("render");
+            assertThat(view.problems()).anyMatch(problem -> problem.space().equals("attic"));
+            assertThat(new GridApi(monitor).visibleTo(guest(Role.USER)).problems())
+                    .anyMatch(problem -> problem.says().contains("attic"));
+            assertThat(directory.attempts).hasValue(1);
+        }
+    }
+}
