@@ -24,6 +24,10 @@ public final class ObjectGraph {
      * @throws IOException if the stream or a custom serialization method fails
      */
     public static void write(@Nullable Object root, OutputStream to, WriteHooks writeHooks) throws IOException {
+        if (root != null && BoxedPrimitives.has(root)) {
+            BoxedPrimitives.writeGraph(root, to);
+            return;
+        }
         Predicate<Class<?>> allowed = writeHooks.allowedHooks();
         write(
                 root,
@@ -133,6 +137,16 @@ public final class ObjectGraph {
         } catch (RuntimeException e) {
             throw failure(e);
         }
+    }
+
+    /**
+     * Reads a graph that consists of one boxed primitive, which is safe whoever has written it.
+     *
+     * @param offset the start of the graph, which extends to the end of the array
+     * @return null if the bytes are anything else
+     */
+    public static @Nullable Object readPrimitive(byte[] bytes, int offset) {
+        return BoxedPrimitives.readGraph(bytes, offset);
     }
 
     /**

@@ -169,6 +169,7 @@ final class JobTasks {
 
         private volatile boolean avoidsBatches;
         private volatile boolean runsAlone;
+        private volatile boolean isStopRequested;
         private volatile long lastAttemptNanos;
 
         Task(SubmittedTask submitted, QueuedTaskEntry entry, boolean isRepeatable) {
@@ -210,6 +211,16 @@ final class JobTasks {
         public void runAlone() {
             avoidBatches();
             runsAlone = true;
+        }
+
+        @Override
+        public void requestStop() {
+            isStopRequested = true;
+        }
+
+        @Override
+        public boolean isStopRequested() {
+            return isStopRequested;
         }
 
         @Override

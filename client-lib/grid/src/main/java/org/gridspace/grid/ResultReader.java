@@ -16,9 +16,11 @@ import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
+import org.gridspace.graph.ObjectGraph;
 import org.gridspace.job.LocalResult;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
+import org.gridspace.travel.ResultHeader;
 import org.jspecify.annotations.Nullable;
 
 /** Deserializes result entries and completes the corresponding futures. Thread-safe. */
@@ -219,7 +221,11 @@ final class ResultReader {
 
     private @Nullable Object read(byte[] bytes, boolean isTrusted, TaskFuture<?> future)
             throws UnreadableResultException {
-        return deserializer.read(new ByteArrayInputStream(bytes), bytes.length, isTrusted, future);
+        Object primitive =
+                ResultHeader.isPresentIn(bytes) ? ObjectGraph.readPrimitive(bytes, ResultHeader.BYTES) : null;
+        return primitive != null
+                ? primitive
+                : deserializer.read(new ByteArrayInputStream(bytes), bytes.length, isTrusted, future);
     }
 
     private Throwable thrown(TaskFuture<?> future, ResultEntry result, boolean isTrusted) {

@@ -224,9 +224,9 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         cancelListener = task::cancel;
     }
 
-    /** Records the worker that finished the task. The name is untrusted and is sanitized. */
+    /** Records the worker that finished the task. The name is untrusted, and {@link #worker} sanitizes it. */
     void setWorker(@Nullable String name) {
-        worker = name == null ? null : DeathCertificate.cleaned(name, MAX_WORKER);
+        worker = name == null || name.length() <= MAX_WORKER ? name : name.substring(0, MAX_WORKER);
     }
 
     /** Appends output of the task. Only the first MiB is kept. */
@@ -334,7 +334,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
 
     @Override
     public Optional<String> worker() {
-        return Optional.ofNullable(worker);
+        return Optional.ofNullable(worker).map(name -> DeathCertificate.cleaned(name, MAX_WORKER));
     }
 
     @Override

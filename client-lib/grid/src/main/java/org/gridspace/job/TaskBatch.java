@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The format of a batch: tasks with consecutive numbers that share one {@link QueuedTaskEntry}, one lease and one
  * {@link TaskResultEntry}. The serialized tasks, and likewise their values, are encoded as a list of byte arrays. Each
- * array is stored as the length of the prefix that it shares with the previous array, followed by the length and the
- * bytes of the remainder. The settings and class descriptions that the tasks have in common are therefore sent once.
- * Stateless.
+ * array is stored as the lengths of the prefix and the suffix that it shares with the previous array, followed by the
+ * length and the bytes of the remainder. The settings and class descriptions that the tasks have in common are
+ * therefore sent once. Stateless.
  */
 @Internal
 public final class TaskBatch {
@@ -35,7 +35,7 @@ public final class TaskBatch {
      */
     public static final String SPLIT = "split";
 
-    private static final int HEADER_BYTES = 2 * Character.BYTES;
+    private static final int HEADER_BYTES = 3 * Character.BYTES;
 
     private TaskBatch() {}
 
@@ -46,23 +46,34 @@ public final class TaskBatch {
 
     /** Encodes arrays of at most {@link #MAX_ITEM_BYTES} bytes each. */
     public static byte[] encode(List<byte[]> items) {
-        int[] shared = new int[items.size()];
+        int[] prefixes = new int[items.size()];
+        int[] suffixes = new int[items.size()];
         int length = 0;
         byte[] previous = {};
-        for (int i = 0; i < shared.length; i++) {
+        for (int i = 0; i < prefixes.length; i++) {
             byte[] item = items.get(i);
             int mismatch = Arrays.mismatch(previous, item);
-            shared[i] = mismatch < 0 ? item.length : mismatch;
-            length += HEADER_BYTES + item.length - shared[i];
+            prefixes[i] = mismatch < 0 ? item.length : mismatch;
+            suffixes[i] = commonSuffix(previous, item, Math.min(previous.length, item.length) - prefixes[i]);
+            length += HEADER_BYTES + item.length - prefixes[i] - suffixes[i];
             previous = item;
         }
         ByteBuffer out = ByteBuffer.allocate(length);
-        for (int i = 0; i < shared.length; i++) {
+        for (int i = 0; i < prefixes.length; i++) {
             byte[] item = items.get(i);
-            int rest = item.length - shared[i];
-            out.putChar((char) shared[i]).putChar((char) rest).put(item, shared[i], rest);
+            int rest = item.length - prefixes[i] - suffixes[i];
+            out.putChar((char) prefixes[i]).putChar((char) suffixes[i]).putChar((char) rest);
+            out.put(item, prefixes[i], rest);
         }
         return out.array();
+    }
+
+    private static int commonSuffix(byte[] one, byte[] other, int most) {
+        int length = 0;
+        while (length < most && one[one.length - 1 - length] == other[other.length - 1 - length]) {
+            length++;
+        }
+        return length;
     }
 
     /** Decodes untrusted bytes. Returns empty if they are malformed, too large, or hold more than {@code most} arrays. */
@@ -78,13 +89,16 @@ public final class TaskBatch {
             if (items.size() >= Math.min(most, MAX_TASKS) || total >= FULL_BYTES || in.remaining() < HEADER_BYTES) {
                 return Optional.empty();
             }
-            int shared = in.getChar();
+            int prefix = in.getChar();
+            int suffix = in.getChar();
             int rest = in.getChar();
-            if (shared > previous.length || rest > in.remaining() || shared + rest > MAX_ITEM_BYTES) {
+            if (prefix + suffix > previous.length || rest > in.remaining() || prefix + rest + suffix > MAX_ITEM_BYTES) {
                 return Optional.empty();
             }
-            previous = Arrays.copyOf(previous, shared + rest);
-            in.get(previous, shared, rest);
+            byte[] item = Arrays.copyOf(previous, prefix + rest + suffix);
+            in.get(item, prefix, rest);
+            System.arraycopy(previous, previous.length - suffix, item, prefix + rest, suffix);
+            previous = item;
             items.add(previous);
             total += previous.length;
         }

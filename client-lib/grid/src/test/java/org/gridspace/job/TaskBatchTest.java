@@ -29,9 +29,14 @@ class TaskBatchTest {
     }
 
     @Test
-    void encode_sendsACommonPrefixOnce() {
-        assertThat(TaskBatch.encode(Collections.nCopies(100, new byte[1000])).length)
-                .isLessThan(1500);
+    void encode_itemsThatDifferInTheMiddle_sendsTheRestOnce() {
+        List<byte[]> items = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            items.add(new byte[1000]);
+            items.get(i)[500] = (byte) i;
+        }
+
+        assertThat(TaskBatch.encode(items).length).isLessThan(1800);
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.gridspace.code.ReachableCode.Method;
 import org.gridspace.graph.FieldReader;
 import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.travel.LibrarySetting;
+import org.gridspace.travel.SettingHashCache;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.VariableUse;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ final class LibrarySettingCollector {
     private final Map<Field, Boolean> changeable = new HashMap<>();
     private final Map<Field, Boolean> onlyRead = new HashMap<>();
     private final Map<ParsedClass, ReachableCode> nests = new HashMap<>();
+    private final SettingHashCache hashes = new SettingHashCache();
 
     /** Describes what the task does with a field. */
     private record Access(boolean isAssigned, boolean isLazy) {}
@@ -105,10 +107,10 @@ final class LibrarySettingCollector {
         return field.getType() == AtomicBoolean.class && field.getDeclaringClass() != owner;
     }
 
-    private static void addValue(
+    private void addValue(
             List<String> settings, List<FieldReader> path, @Nullable Object value, boolean isLazy) {
         Class<?> owner = path.get(0).field().getDeclaringClass();
-        String hash = LibrarySetting.hash(path.stream().map(FieldReader::name).toList(), value);
+        String hash = hashes.hash(path.stream().map(FieldReader::name).toList(), value);
         if (hash != null) {
             var name = new StringBuilder(owner.getName());
             path.forEach(each -> name.append('/').append(each.name()));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
@@ -54,6 +55,9 @@ final class TaskAnalysis {
     private @Nullable Map<String, byte[]> resources; // Guarded by this, as are the next fields.
     private @Nullable ReachableCode code;
     private @Nullable CodeJar jar;
+
+    /** The jars of all jobs that run these tasks, by the job's files. Such jobs may take turns to submit. */
+    private final Map<Map<String, byte[]>, CodeJar> jars = new WeakHashMap<>();
 
     /**
      * The instance fields that the tasks' code uses, in the form {@code com/acme/Main.size}.
@@ -207,34 +211,34 @@ final class TaskAnalysis {
      * @param jobFiles the job's resources and class path list
      */
     synchronized CodeJar jar(Map<String, byte[]> jobFiles) {
-        CodeJar made = jar;
-        if (made == null || resources != jobFiles) {
-            var files = new TreeMap<>(jobFiles);
-
-            files.put(TaskCodeClasses.FILE, named.encode());
-            if (usesSharedObjects) {
-                files.put(ClassPathListCodec.SHARES, new byte[0]);
-            }
-            addUnlisted(files);
-            for (Class<?> home : classes.capturingClasses()) {
-                ClassFile file = holdsResource(home) ? ClassFile.of(home) : null;
-                if (file != null) {
-                    files.put(
-                            ClassFile.pathOf(home.getName().replace('.', '/')),
-                            InitializerStripper.of(ParsedClass.of(file), isExternal));
-                }
-            }
-            if (fields != null) {
-                fields.owners()
-                        .forEach(owner ->
-                                files.put(ClassFile.pathOf(owner.name()), InitializerStripper.of(owner, isExternal)));
-            }
-            made = CodeJar.of(ReproducibleJarWriter.write(files));
+        if (jar == null || resources != jobFiles) {
+            jar = jars.computeIfAbsent(jobFiles, this::writeJar);
             resources = jobFiles;
-
-            jar = made;
         }
-        return made;
+        return jar;
+    }
+
+    private CodeJar writeJar(Map<String, byte[]> jobFiles) {
+        var files = new TreeMap<>(jobFiles);
+        files.put(TaskCodeClasses.FILE, named.encode());
+        if (usesSharedObjects) {
+            files.put(ClassPathListCodec.SHARES, new byte[0]);
+        }
+        addUnlisted(files);
+        for (Class<?> home : classes.capturingClasses()) {
+            ClassFile file = holdsResource(home) ? ClassFile.of(home) : null;
+            if (file != null) {
+                files.put(
+                        ClassFile.pathOf(home.getName().replace('.', '/')),
+                        InitializerStripper.of(ParsedClass.of(file), isExternal));
+            }
+        }
+        if (fields != null) {
+            fields.owners()
+                    .forEach(owner ->
+                            files.put(ClassFile.pathOf(owner.name()), InitializerStripper.of(owner, isExternal)));
+        }
+        return CodeJar.of(ReproducibleJarWriter.write(files));
     }
 
     /**

@@ -118,7 +118,9 @@ public final class TaskPacker {
         }
         TaskAnalysis kind = previous.kind();
         StaticFieldCollector.FieldValues values = kind.collectFieldValues();
-        if (values.others().length > 0 || !values.classes().equals(previous.constantClasses())) {
+        if (values.others().length > 0
+                || !values.classes().equals(previous.constantClasses())
+                || kind.unsentFields().settings().length > 0) {
             return null;
         }
         kind.warnings().forEach(DifferenceWarnings::report);
@@ -164,7 +166,6 @@ public final class TaskPacker {
                 kind.warnings().forEach(DifferenceWarnings::report);
                 if (previous == null || previous.kind() != kind) {
                     boolean mayBeFlat = !isWatched
-                            && !kind.unsentFields().hasSettings()
                             && values.others().length == 0
                             && (graph.functionMethod() != null || all.needed().contains(task.getClass()));
                     last.put(

@@ -34,11 +34,6 @@ final class UnsentFieldWarnings {
         this.kind = kind;
     }
 
-    /** Returns whether the tasks may have {@link #settings}. */
-    boolean hasSettings() {
-        return settings != null;
-    }
-
     /** See {@link LibrarySettingCollector#collect}. */
     String[] settings() {
         LibrarySettingCollector collector = settings;
@@ -66,7 +61,7 @@ final class UnsentFieldWarnings {
                 TaskClasses classes = kind.classes().and(new TaskClasses(unlisted, Set.of(), Set.of()));
                 check(new FieldReachability(rules).followingUnlistedClasses().from(classes), rules);
             }
-            return hasSettings();
+            return settings != null;
         }
     }
 

@@ -178,6 +178,19 @@ class TaskPackerTest {
     }
 
     @Test
+    void pack_twoJobsInTurns_writesEachJarOnce() {
+        var packer = new TaskPacker(true);
+        Map<String, byte[]> one = Map.of("a", new byte[] {1});
+        Map<String, byte[]> other = Map.of("a", new byte[] {2});
+        CodeJar first = packer.pack(new Job(1), Job.class, one, BlobStore.NONE).code();
+
+        assertThat(packer.pack(new Job(2), Job.class, other, BlobStore.NONE).code())
+                .isNotEqualTo(first);
+        assertThat(packer.pack(new Job(3), Job.class, one, BlobStore.NONE).code())
+                .isSameAs(first);
+    }
+
+    @Test
     void pack_otherResources_givesAnotherJar() {
         assertThat(pack(new Job(1), Map.of("a", new byte[] {1})).code())
                 .isNotEqualTo(pack(new Job(1), Map.of("a", new byte[] {2})).code());

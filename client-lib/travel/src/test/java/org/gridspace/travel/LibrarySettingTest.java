@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class LibrarySettingTest {
@@ -28,5 +29,17 @@ class LibrarySettingTest {
         table[54_321] = 1;
 
         assertThat(LibrarySetting.hash(List.of("TABLE"), table)).isNotEqualTo(before);
+    }
+
+    @Test
+    void cache_valuesThatChange_givesTheirCurrentHashes() {
+        var cache = new SettingHashCache();
+        var counter = new AtomicInteger();
+        for (Object value : List.of("a", "a", "b", 1, 2, 2L, counter, counter)) {
+            counter.incrementAndGet();
+            for (List<String> fields : List.of(List.of("rate"), List.of("password"))) {
+                assertThat(cache.hash(fields, value)).isEqualTo(LibrarySetting.hash(fields, value));
+            }
+        }
     }
 }

@@ -25,6 +25,7 @@ import org.gridspace.graph.TaskRandomSeeder;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.JobSpace;
 import org.gridspace.travel.LibrarySetting;
+import org.gridspace.travel.SettingHashCache;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.VariableUse;
 import org.gridspace.travel.batch.MapBatch;
@@ -50,6 +51,7 @@ final class ProgramStateRestorer {
     private final Set<String> recreatedFields = new HashSet<>();
     private final Set<String> initializedClasses = new HashSet<>();
     private final Set<String> assignedFields = new HashSet<>();
+    private final SettingHashCache settingHashes = new SettingHashCache();
     private final FlatObjectSerializer.Reader flatObjects;
     private final LargeValueCopyCache copies;
     private final MutationDetector mutations;
@@ -156,7 +158,8 @@ final class ProgramStateRestorer {
                         (String) librarySettings[i],
                         (String) librarySettings[i + 1],
                         (String) librarySettings[i + 2],
-                        loader);
+                        loader,
+                        settingHashes);
                 if (warning != null) {
                     loader.warnings().accept(warning);
                 }

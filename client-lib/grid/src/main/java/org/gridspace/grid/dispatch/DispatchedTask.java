@@ -30,6 +30,12 @@ public interface DispatchedTask {
     /** Sets {@link QueuedTaskEntry#runsAlone} in all further attempts, and {@linkplain #avoidBatches avoids batches}. */
     void runAlone();
 
+    /** Records that the task must be stopped if the split of a batch shows that it is running. */
+    void requestStop();
+
+    /** Returns whether {@link #requestStop} has been called. */
+    boolean isStopRequested();
+
     /** Returns whether the task may run again after it has succeeded, which is true if it uses no shared objects. */
     boolean isRepeatable();
 

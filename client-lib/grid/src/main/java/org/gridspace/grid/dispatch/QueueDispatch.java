@@ -1,14 +1,12 @@
 package org.gridspace.grid.dispatch;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -53,10 +51,6 @@ final class QueueDispatch implements TaskDispatch {
 
     /** The tasks that were running when their batch was split, and that only their worker can lease. */
     private final Set<QueuedAttempt> continued = ConcurrentHashMap.newKeySet();
-
-    /** The tasks that must be stopped if the split of a batch shows that they are running. */
-    private final Set<DispatchedTask> toStop =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private final AtomicBoolean isDividing = new AtomicBoolean();
     private long checkedAtMillis; // confined to the thread that calls tick
@@ -241,7 +235,7 @@ final class QueueDispatch implements TaskDispatch {
     @Override
     public void withdraw(DispatchedTask task, boolean stops) {
         if (stops) {
-            toStop.add(task); // before the lookup, because a task has no attempt while its batch is being split
+            task.requestStop(); // before the lookup, because a task has no attempt while its batch is being split
         }
         QueuedAttempt attempt = attempts.get(task.number());
         if (attempt == null) {
@@ -373,7 +367,7 @@ final class QueueDispatch implements TaskDispatch {
         attempt.begin();
         attempt.sent.send(attempt);
         resendWhenReturned(attempt);
-        if (toStop.contains(order.task())) {
+        if (order.task().isStopRequested()) {
             attempt.sent.stop();
         }
     }

@@ -3,6 +3,7 @@ package org.gridspace.grid.dispatch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,13 +30,17 @@ class BatchDispatchTest {
     private final FakeJob job = new FakeJob();
     private final Deque<Runnable> paused = new ArrayDeque<>();
     private final List<Task> tasks = new ArrayList<>();
-    private final TaskSupervisor supervisor = new TaskSupervisor(
-            "job",
-            new Scheduling(0, JobNeeds.NONE, null, false, 0, null, false, false),
-            job,
-            listener -> new QueueDispatch(job, job, listener, Runnable::run, paused::add, () -> 0),
-            Runnable::run,
-            () -> 0);
+    private TaskSupervisor supervisor = supervisorOf(Scheduling.STANDARD);
+
+    private TaskSupervisor supervisorOf(Scheduling scheduling) {
+        return new TaskSupervisor(
+                "job",
+                scheduling,
+                job,
+                listener -> new QueueDispatch(job, job, listener, Runnable::run, paused::add, () -> job.nowMillis),
+                Runnable::run,
+                () -> job.nowMillis);
+    }
 
     private void submit(int count) {
         for (int i = 0; i < count; i++) {
@@ -165,6 +170,30 @@ class BatchDispatchTest {
         endPause();
 
         assertThat(queuedFrom(FIRST)).containsExactlyInAnyOrderElementsOf(numbers(FIRST + 3, SIZE - 3));
+    }
+
+    @Test
+    void jobWithRetriesAndADeadline_isBatched_andBothApplyToSingleTasks() {
+        var scheduling = new Scheduling(0, JobNeeds.NONE, null, false, 1, Duration.ofSeconds(1), false, false);
+        assertThat(scheduling.isGranted()).isFalse();
+        supervisor = supervisorOf(scheduling);
+        Sent batch = firstBatch();
+        assertThat(batch.entry.count).isEqualTo(SIZE);
+        job.isLeasedAtOnce = entry -> entry.queue.equals(TaskBatch.continuationQueue(batch.entry));
+
+        answer(batch, TaskBatch.SPLIT, 3);
+        supervisor.dispatch().onResult(job.sent.get(FIRST + 1).result("w", null)).run();
+        assertThat(job.last().entry.number).isEqualTo(FIRST + 3);
+        supervisor.dispatch().onResult(job.last().result("w", "retried")).run();
+        job.nowMillis += 1_001;
+        supervisor.tick();
+
+        assertThat(tasks.subList(FIRST, FIRST + 4))
+                .extracting(Task::state)
+                .containsExactly("value 0", "value 1", "value 2", "retried");
+        assertThat(tasks.subList(FIRST + 4, FIRST + SIZE))
+                .allMatch(task -> task.state().contains("missed its deadline"));
+        assertThat(queuedFrom(FIRST)).isEmpty();
     }
 
     @Test

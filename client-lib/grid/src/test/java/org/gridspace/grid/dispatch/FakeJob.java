@@ -95,6 +95,7 @@ final class FakeJob implements TaskChannel, DispatchContext {
         boolean isCancelled;
         private boolean avoidsBatches;
         private boolean runsAlone;
+        private boolean isStopRequested;
 
         /** Starts a task that is forgotten when it ends, as a master's tasks are. */
         Task(int number, TaskSupervisor supervisor) {
@@ -138,6 +139,16 @@ final class FakeJob implements TaskChannel, DispatchContext {
         @Override
         public void runAlone() {
             runsAlone = true;
+        }
+
+        @Override
+        public void requestStop() {
+            isStopRequested = true;
+        }
+
+        @Override
+        public boolean isStopRequested() {
+            return isStopRequested;
         }
 
         @Override

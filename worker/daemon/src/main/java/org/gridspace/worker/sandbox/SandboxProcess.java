@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.gridspace.child.protocol.BadFrameException;
@@ -295,16 +296,20 @@ public final class SandboxProcess implements TaskRunner {
     private Frame readValues(BatchRequest batch, SandboxCall running, Consumer<byte[]> values)
             throws IOException, SandboxProcessDiedException {
         int freeBytes = batch.freeBytes();
+        var pacer = new BatchReadPacer(process.getInputStream(), LockSupport::parkNanos);
         for (int left = batch.tasks().size() - 1; ; left--) {
+            pacer.beforeRead(left);
             Frame frame = read(Math.max(longestReply(), TaskRequestHandler.MAX_REQUEST));
             if (frame.type() != FrameType.NEXT) {
                 return frame;
             }
-            reportedNanos += frame.longNumber();
+            long taskNanos = frame.longNumber();
+            reportedNanos += taskNanos;
             frame.requireAtMost(
                     Math.min(batch.maxValueBytes(), context.settings().resultBytes()));
             byte[] value = frame.rest();
             freeBytes -= value.length;
+            pacer.onValue(taskNanos, value.length);
             if (left == 0 || freeBytes <= 0) {
                 throw new BadFrameException("the sandbox process continued a batch beyond its end");
             }
