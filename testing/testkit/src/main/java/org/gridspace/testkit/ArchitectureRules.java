@@ -6,9 +6,14 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.core.importer.Locations;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -27,7 +32,17 @@ public abstract class ArchitectureRules {
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .withImportOption(location -> !location.contains("/shaded/") && !location.contains("gridspace-river"))
                 .withImportOption(location -> !location.contains("org/gridspace/testkit/"))
-                .importPackages("org.gridspace");
+                .withImportOption(location -> !location.contains("/gridspace-client-"))
+                .importLocations(locations());
+
+        /** Reads the client's modules instead of its jar, in which ArchUnit cannot find the owners of lambdas. */
+        private static Set<Location> locations() {
+            Set<Location> all = new HashSet<>(Locations.ofPackage("org.gridspace"));
+            for (String module : List.of("protocol", "codec", "shared", "travel", "access", "discovery", "grid")) {
+                all.add(Location.of(SourceCheckout.file("client-lib/" + module + "/target/classes")));
+            }
+            return all;
+        }
     }
 
     /** Returns the Gridspace classes on the module's class path, excluding shaded libraries. */

@@ -54,7 +54,7 @@
         <version>3.6.1</version>
       </plugin>
       <plugin>
-        <!-- Lets java -jar find the libraries in target/lib. The agent allows lambdas of any type to be sent to workers. -->
+        <!-- Lets java -jar find the libraries in target/lib. The agent weaves these libraries for shared objects. -->
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.4.2</version>
         <configuration>
