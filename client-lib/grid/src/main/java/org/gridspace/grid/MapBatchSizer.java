@@ -19,6 +19,17 @@ final class MapBatchSizer {
     /** A deadline also covers the time for which a batch waits behind others. */
     private static final int BATCHES_PER_DEADLINE = 16;
 
+    /** A shorter batch costs more to send than to run, so the next size may be {@link #FAST_GROWTH} times as large. */
+    private static final long TINY_NANOS = 5_000_000;
+
+    private static final int FAST_GROWTH = 8;
+
+    /** Near the end, a batch below this fraction of the usual size gains nothing from an even spread. */
+    private static final int SMALL_DIVISOR = 32;
+
+    /** Such a batch takes this fraction of the remaining elements, apart from the last window of single elements. */
+    private static final int TAIL_DIVISOR = 4;
+
     private static final int REPRODUCIBLE_DIVISOR = 64;
     private static final int MAX_REPRODUCIBLE_SIZE = 1 << 16;
 
@@ -50,7 +61,11 @@ final class MapBatchSizer {
      * @param window the number of batches that may be unfinished, which is about twice the number of slots
      */
     int next(long remaining, int window) {
-        return remaining < 0 ? size : (int) Math.max(1, Math.min(size, remaining / window));
+        if (remaining < 0) {
+            return size;
+        }
+        long small = Math.min(size / SMALL_DIVISOR, (remaining - window) / TAIL_DIVISOR);
+        return (int) Math.max(1, Math.min(size, Math.max(remaining / window, small)));
     }
 
     /**
@@ -68,7 +83,7 @@ final class MapBatchSizer {
         } else if (fitting < count) {
             shrink(fitting, nowNanos);
         } else if (submittedNanos - shrunkAtNanos >= 0) { // an older batch describes elements that have been passed
-            size = Math.max(size, Math.min(fitting, 2 * count));
+            size = Math.max(size, Math.min(fitting, (ranNanos < TINY_NANOS ? FAST_GROWTH : 2) * count));
         }
     }
 

@@ -33,8 +33,8 @@ class MapBatchSizerTest {
     }
 
     @Test
-    void next_atTheStart_doublesFromOne() {
-        assertThat(IntStream.range(0, 5).map(i -> run(MICROSECOND, 0))).containsExactly(1, 2, 4, 8, 16);
+    void next_atTheStart_growsQuicklyOnlyWhileBatchesAreTiny() {
+        assertThat(IntStream.range(0, 6).map(i -> run(100 * MICROSECOND, 0))).containsExactly(1, 8, 64, 128, 256, 512);
     }
 
     @Test
@@ -91,8 +91,21 @@ class MapBatchSizerTest {
     void next_nearTheEnd_sharesTheRestAmongTheWindow() {
         settle(MICROSECOND, 0);
 
-        assertThat(sizer.next(800, 8)).isEqualTo(100);
+        assertThat(sizer.next(800_000, 8)).isEqualTo(100_000);
         assertThat(sizer.next(15, 8)).isEqualTo(1);
+    }
+
+    @Test
+    void next_lastQuickElements_needFewBatches() {
+        settle(MICROSECOND, 0);
+        int window = 32;
+        int batches = 0;
+
+        for (long remaining = 500_000; remaining > window; batches++) {
+            remaining -= sizer.next(remaining, window);
+        }
+
+        assertThat(batches).isLessThan(80);
     }
 
     @Test
