@@ -107,8 +107,7 @@ final class LibrarySettingCollector {
         return field.getType() == AtomicBoolean.class && field.getDeclaringClass() != owner;
     }
 
-    private void addValue(
-            List<String> settings, List<FieldReader> path, @Nullable Object value, boolean isLazy) {
+    private void addValue(List<String> settings, List<FieldReader> path, @Nullable Object value, boolean isLazy) {
         Class<?> owner = path.get(0).field().getDeclaringClass();
         String hash = hashes.hash(path.stream().map(FieldReader::name).toList(), value);
         if (hash != null) {

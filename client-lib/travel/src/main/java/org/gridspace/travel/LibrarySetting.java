@@ -64,7 +64,8 @@ public final class LibrarySetting {
      *
      * @param expected the program's {@link #hash}
      */
-    public static @Nullable String compare(String name, String expected, String project, ClassLoader loader, SettingHashCache hashes) {
+    public static @Nullable String compare(
+            String name, String expected, String project, ClassLoader loader, SettingHashCache hashes) {
         boolean isLazy = name.endsWith(LAZY);
         String[] parts = (isLazy ? name.substring(0, name.length() - LAZY.length()) : name).split("/", -1);
         Object value = null;
@@ -85,7 +86,8 @@ public final class LibrarySetting {
         } catch (ClassNotFoundException | LinkageError e) {
             return null;
         }
-        String actual = value == null && isLazy ? null : hashes.hash(List.of(parts).subList(1, parts.length), value);
+        String actual =
+                value == null && isLazy ? null : hashes.hash(List.of(parts).subList(1, parts.length), value);
         if (actual == null || actual.equals(expected)) {
             return null;
         }

@@ -24,7 +24,10 @@ public final class SettingHashCache {
 
     /** Returns the same as {@link LibrarySetting#hash}. The caller must not change {@code fields} afterwards. */
     public @Nullable String hash(List<String> fields, @Nullable Object value) {
-        if (!(value instanceof String || value instanceof Integer || value instanceof Long || value instanceof Double)) {
+        if (!(value instanceof String
+                || value instanceof Integer
+                || value instanceof Long
+                || value instanceof Double)) {
             return LibrarySetting.hash(fields, value);
         }
         Hashed known = byFields.get(fields);

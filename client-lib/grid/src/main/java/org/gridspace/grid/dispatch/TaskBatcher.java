@@ -19,8 +19,14 @@ final class TaskBatcher {
     /** The number at which it starts in any case. Up to here, long tasks start together on as many workers. */
     static final int MAX_UNBATCHED = 128;
 
-    /** A batch grows beyond {@link BatchSizeEstimator#FIRST_LIMIT} only while the backlog is enough for this many batches. */
+    /** A batch grows beyond {@link BatchSizeEstimator#FIRST_LIMIT} while the backlog is enough for this many batches. */
     private static final int MIN_BATCHES = 8;
+
+    /**
+     * A batch also grows while it stays within this fraction of the tasks that the program has submitted without waiting.
+     * No backlog forms while the workers keep up, but small batches then take processor time from the program.
+     */
+    private static final int BURST_DIVISOR = 16;
 
     /** The number of pauses for which a batch may wait while the program is still submitting. */
     private static final int MAX_PAUSES = 5;
@@ -42,6 +48,7 @@ final class TaskBatcher {
     private boolean wasWaiting; // the submitter, after the last pause
     private int quietPauses; // since the last task was added
     private int pauses; // since the oldest pending task was added
+    private long burst; // the tasks added since the submitter last waited for a pending batch
     private Thread submitter = Thread.currentThread();
 
     /**
@@ -81,9 +88,8 @@ final class TaskBatcher {
             overlapping += unfinished > 0 || pending.size() > 1 ? 1 : 0;
             isBusy |= unfinished >= MAX_UNBATCHED
                     || sizes.hasSeenShortTask() && (unfinished >= MIN_BACKLOG || overlapping >= trialInterval);
-            int size = isBusy && (unfinished > 0 || isFlushScheduled)
-                    ? Math.min(limit(), Math.max(BatchSizeEstimator.FIRST_LIMIT, unfinished / MIN_BATCHES))
-                    : 1;
+            burst += isBusy ? 1 : 0;
+            int size = isBusy && (unfinished > 0 || isFlushScheduled) ? batchSize(unfinished) : 1;
             if (pending.size() >= size || pendingBytes >= TaskBatch.FULL_BYTES) {
                 full = drain();
             } else if (!isFlushScheduled) {
@@ -96,6 +102,11 @@ final class TaskBatcher {
         if (schedules) {
             afterPause.execute(this::flush);
         }
+    }
+
+    private synchronized int batchSize(int unfinished) {
+        long affordable = Math.max(unfinished / MIN_BATCHES, burst / BURST_DIVISOR);
+        return (int) Math.min(limit(), Math.max(BatchSizeEstimator.FIRST_LIMIT, affordable));
     }
 
     /** Sends tasks that have come back without running. They bypass the pending batch, which they would break up. */
@@ -145,6 +156,9 @@ final class TaskBatcher {
             quietPauses++;
             continues = !(isWaiting && wasWaiting) && quietPauses < MAX_PAUSES; // one wait may be for a lock
             wasWaiting = isWaiting && continues;
+            if (isWaiting && !pending.isEmpty()) {
+                burst = 0;
+            }
             if (isWaiting || !continues || ++pauses >= MAX_PAUSES) {
                 due = drain();
             }
@@ -163,6 +177,7 @@ final class TaskBatcher {
         boolean hasPaidOff = overlapping >= trialInterval + MIN_BACKLOG || backlog.getAsInt() >= MIN_BACKLOG;
         trialInterval = hasPaidOff ? MIN_BACKLOG : Math.min(MAX_TRIAL_INTERVAL, 2 * trialInterval);
         overlapping = 0;
+        burst = 0;
         isBusy = false;
     }
 

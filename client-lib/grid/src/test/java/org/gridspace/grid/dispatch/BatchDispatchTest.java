@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -128,6 +129,36 @@ class BatchDispatchTest {
     }
 
     @Test
+    void longBurstWithoutABacklog_fillsItsBatches_untilTheProgramPauses() {
+        submit(FIRST);
+        int answered = 0;
+        while (tasks.size() < 12_000) {
+            submit(1);
+            for (; answered < job.sent.size() - 1; answered++) {
+                answerQuickly(job.sent.get(answered));
+            }
+        }
+        assertThat(job.last().entry.count).isEqualTo(TaskBatch.MAX_TASKS);
+
+        endPause();
+        job.sent.subList(answered, job.sent.size()).forEach(this::answerQuickly);
+        submit(FIRST + SIZE);
+
+        assertThat(job.last().entry.count).isEqualTo(SIZE);
+    }
+
+    private void answerQuickly(Sent sent) {
+        Integer count = sent.entry.count;
+        TaskResultEntry result = sent.result("w", "quick");
+        result.ranNanos = 1_000L;
+        if (count != null) {
+            result.kind = TaskBatch.ENDED;
+            result.value = TaskBatch.encode(Collections.nCopies(count, new byte[1]));
+        }
+        supervisor.dispatch().onResult(result).run();
+    }
+
+    @Test
     void returnedTasks_doNotBreakUpThePendingBatch() {
         Sent batch = firstBatch();
         submit(3);
@@ -182,7 +213,10 @@ class BatchDispatchTest {
         job.isLeasedAtOnce = entry -> entry.queue.equals(TaskBatch.continuationQueue(batch.entry));
 
         answer(batch, TaskBatch.SPLIT, 3);
-        supervisor.dispatch().onResult(job.sent.get(FIRST + 1).result("w", null)).run();
+        supervisor
+                .dispatch()
+                .onResult(job.sent.get(FIRST + 1).result("w", null))
+                .run();
         assertThat(job.last().entry.number).isEqualTo(FIRST + 3);
         supervisor.dispatch().onResult(job.last().result("w", "retried")).run();
         job.nowMillis += 1_001;
