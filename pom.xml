@@ -81,6 +81,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <ratis.version>3.3.0</ratis.version>
     <river.version>2.2.3</river.version>
     <selenium.version>4.55.0</selenium.version>
@@ -149,6 +150,13 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
+        <version>${prometheus.version}</version>
+        <exclusions><exclusion><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-tracer-initializer</artifactId></exclusion></exclusions> <!-- only for OpenTelemetry traces -->
+      </dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-support</artifactId><version>${selenium.version}</version></dependency>

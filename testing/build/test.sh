@@ -69,6 +69,15 @@ missing=''
 # need PROGRAM PACKAGE
 need() { command -v "$1" > /dev/null || missing="$missing $2"; }
 
+# Installs only the program promtool. Before Debian 13 it is part of the package prometheus, which would start a server.
+install_promtool() {
+  echo "Installing promtool in /usr/local/bin for the tests"
+  download=$(mktemp -d)
+  (cd "$download" && { apt-get -qq download promtool || apt-get -qq download prometheus; } 2> /dev/null &&
+    dpkg-deb -x ./*.deb . && install usr/bin/promtool /usr/local/bin/) || echo "Could not install promtool. Tests that need it are skipped."
+  rm -rf "$download"
+}
+
 install_packages() {
   need bwrap bubblewrap
   if [ -n "$system_tests" ]; then
@@ -76,10 +85,11 @@ install_packages() {
     need /usr/bin/chromedriver chromium-driver
   fi
   if [ "$(id -u)" != 0 ] || ! command -v apt-get > /dev/null; then
+    [ -z "$system_tests" ] || need promtool prometheus
     [ -z "$missing" ] || echo "Missing packages:$missing. Installing them automatically requires root and apt-get. Tests that need them are skipped."
     return 0
   fi
-  wants_jdk=''
+  wants_jdk='' wants_promtool=''
   if [ -n "$system_tests" ]; then
     need ip iproute2 # only root can create network namespaces
     need nft nftables
@@ -87,9 +97,11 @@ install_packages() {
     need deb-systemd-helper init-system-helpers # dependencies of the Debian package
     need adduser adduser
     has_late_jdk || wants_jdk=yes
+    command -v promtool > /dev/null || wants_promtool=yes
   fi
-  [ -n "$missing$wants_jdk" ] || return 0
+  [ -n "$missing$wants_jdk$wants_promtool" ] || return 0
   apt-get -qq update > /dev/null || true
+  [ -z "$wants_promtool" ] || install_promtool
   [ -z "$wants_jdk" ] || missing="$missing $(late_jdk_package)"
   [ -n "${missing% }" ] || return 0
   echo "Installing packages for the tests:$missing"

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.gridspace.console.node.HostNameCertifier;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.discovery.FoundMember;
@@ -15,10 +15,10 @@ import org.gridspace.discovery.WaitLimit;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.ProcessCredentials;
-import org.gridspace.tracker.authority.CertificateAuthority;
 import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.http.ConsoleLoginLink;
 import org.gridspace.viewer.http.ConsoleServer;
+import org.gridspace.viewer.http.MetricsToken;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,18 +60,22 @@ public final class ConsoleCommand extends BaseCommand {
                     + " console registered with the tracker is used. Default: off.")
     private @Nullable String link;
 
+    @Mixin
+    private MetricsTokenOption metrics;
+
     @Override
     public Integer call() throws Exception {
         if (link != null) {
             return printLink(link);
         }
+        MetricsToken token = metrics.token();
         GridNetwork grid = network.network();
         ConsoleServer console = ConsoleServer.start(
-                grid.host(), PortValidator.check("--http", http), new GridSpaceDirectory(grid), grid.identity());
+                grid.host(), PortValidator.check("--http", http), new GridSpaceDirectory(grid), grid.identity(), token);
         CloseOnShutdown.of(console);
         MemberCredentials keys = grid.identity().credentials();
         if (keys != null && "https".equals(console.uri().getScheme())) {
-            certify(keys, grid.advertisedHost());
+            HostNameCertifier.certify(keys, grid.advertisedHost()).ifPresent(this::warnUncertified);
         }
         return ServiceLifecycle.serve(out(), "console - " + console.uri(), () -> {
             out().println("URL that also allows changes: " + console.unlockedUri());
@@ -80,28 +84,8 @@ public final class ConsoleCommand extends BaseCommand {
         });
     }
 
-    /** Has the console's host name added to this member's certificate. Prints a warning if that fails. */
-    private void certify(MemberCredentials keys, String host) {
-        try {
-            if (CertificateAuthority.hasHostName(keys.certificate(), host)) {
-                return;
-            }
-            Optional<CertificateAuthority> authority = CertificateAuthority.of(keys);
-            if (authority.isPresent()) {
-                authority.get().renewOwnCertificate(host);
-            } else {
-                keys.renewal().requestHostName(host);
-            }
-            if (!CertificateAuthority.hasHostName(keys.certificate(), host)) {
-                warnUncertified(host, "the first machine did not confirm that it is an address of this member");
-            }
-        } catch (IOException e) {
-            warnUncertified(host, String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void warnUncertified(String host, String reason) {
-        err().println("gridspace console: cannot add " + host + " to this member's certificate: " + reason
+    private void warnUncertified(String problem) {
+        err().println("gridspace console: " + problem
                 + ". Browsers will warn even if they trust the grid's certificate authority; compare the"
                 + " fingerprint that `gridspace console --link` prints");
         err().flush();

@@ -116,6 +116,9 @@ final class NodeOptions {
     @Mixin
     private final WorkerOptions worker = new WorkerOptions();
 
+    @Mixin
+    private final MetricsOptions metrics = new MetricsOptions();
+
     @Option(
             names = "--log-size",
             paramLabel = "SIZE",
@@ -148,6 +151,7 @@ final class NodeOptions {
                 hosting(),
                 relaying(),
                 works ? config : null,
+                metrics.settings(),
                 logBytes);
     }
 

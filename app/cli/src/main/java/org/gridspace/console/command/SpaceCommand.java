@@ -5,6 +5,7 @@ import java.net.BindException;
 import java.nio.file.Path;
 import java.util.List;
 import org.gridspace.client.SpaceAddress;
+import org.gridspace.console.node.MetricsSettings;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.FatalErrorHandler;
@@ -22,6 +23,8 @@ import org.gridspace.tracker.relay.RelayClient;
 import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.SingleSpaceDirectory;
 import org.gridspace.viewer.http.ConsoleServer;
+import org.gridspace.viewer.http.MetricsServer;
+import org.gridspace.viewer.metrics.HostMetrics;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -81,6 +84,9 @@ public final class SpaceCommand extends BaseCommand {
     private @Nullable Integer console;
 
     @Mixin
+    private MetricsOptions metrics;
+
+    @Mixin
     private StorageOptions storage;
 
     @Option(
@@ -103,6 +109,7 @@ public final class SpaceCommand extends BaseCommand {
     public Integer call() throws Exception {
         FatalErrorHandler.install("space " + name);
         StorageConfig keeping = storage.storage();
+        MetricsSettings scraping = metrics.settings();
         HostPort via = relay == null
                 ? null
                 : UsageErrors.checking("--relay", Relay::place).apply(relay);
@@ -135,6 +142,7 @@ public final class SpaceCommand extends BaseCommand {
             CloseOnShutdown.of(RelayClient.open(grid.identity(), own, true, () -> List.of(via), host::reachedAt));
         }
         ConsoleServer pages = console == null ? null : startConsole(host, grid, console);
+        MetricsServer scraped = scraping == null ? null : startMetrics(host, grid, scraping);
         ServiceStartupChecks.awaitLeader(name, host::awaitLeader, host::otherReplicaHosts);
         if (host.isStopping()) {
             host.awaitClosed();
@@ -148,16 +156,26 @@ public final class SpaceCommand extends BaseCommand {
                 out().println("Web console: " + pages.unlockedUri());
                 out().flush();
             }
+            MetricsOptions.print(out(), scraped);
             host.awaitClosed();
         });
     }
 
-    private static ConsoleServer startConsole(SpaceHost host, GridNetwork grid, int port) throws IOException {
+    private static MetricsServer startMetrics(SpaceHost host, GridNetwork grid, MetricsSettings settings)
+            throws IOException {
+        var spaces = new HostMetrics();
+        return CloseOnShutdown.of(
+                        settings.serve(grid, (scrape, reader) -> spaces.report(scrape, host.localReplicas(), reader)))
+                .get();
+    }
+
+    private ConsoleServer startConsole(SpaceHost host, GridNetwork grid, int port) throws IOException {
         ConsoleServer pages = ConsoleServer.start(
                 grid.host(),
                 PortValidator.check("--console", port),
                 new SingleSpaceDirectory(host.address(), grid.identity(), new GridSpaceDirectory(grid)),
-                grid.identity());
+                grid.identity(),
+                metrics.token());
         CloseOnShutdown.of(pages);
         return pages;
     }

@@ -1,10 +1,14 @@
 package org.gridspace.console.command;
 
 import java.nio.file.Files;
+import java.util.concurrent.CountDownLatch;
+import org.gridspace.console.node.MetricsSettings;
+import org.gridspace.console.node.WorkerMetrics;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.FatalErrorHandler;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.viewer.http.MetricsServer;
 import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
 import picocli.CommandLine.Command;
@@ -30,6 +34,9 @@ public final class WorkerCommand extends BaseCommand {
     @Mixin
     private WorkerOptions options;
 
+    @Mixin
+    private MetricsOptions metrics;
+
     @Override
     public Integer call() throws Exception {
         FatalErrorHandler.install("worker");
@@ -38,11 +45,20 @@ public final class WorkerCommand extends BaseCommand {
         if (!Files.isRegularFile(config.policy())) {
             throw new CommandFailedException(ExitCode.POLICY, "policy file not found: " + config.policy());
         }
+        MetricsSettings scraping = metrics.settings();
         network.warnIfInsecure(err());
         ServiceStartupChecks.requireNotRevoked(grid);
-        WorkerNode worker = WorkerNode.start(config);
+        var counters = new WorkerMetrics();
+        MetricsServer scraped = scraping == null
+                ? null
+                : CloseOnShutdown.of(scraping.serve(grid, (scrape, reader) -> counters.report(scrape, true)))
+                        .get();
+        WorkerNode worker = counters.count(WorkerNode.start(config));
         CloseOnShutdown.of(worker);
         ServiceStartupChecks.await(grid, worker::awaitRegistered);
-        return ServiceLifecycle.serve(out(), "worker " + worker.id() + " " + worker.address());
+        return ServiceLifecycle.serve(out(), "worker " + worker.id() + " " + worker.address(), () -> {
+            MetricsOptions.print(out(), scraped);
+            new CountDownLatch(1).await();
+        });
     }
 }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     has the grid's certificate authority
  * @param hosting the settings of the space; null for no space
  * @param worker creates the worker's configuration for a network; null for no worker
+ * @param metrics the settings of the metrics port; null for no port
  * @param logBytes the maximum size of each log file in bytes
  */
 public record NodeConfig(
@@ -33,6 +34,7 @@ public record NodeConfig(
         @Nullable SpaceSettings hosting,
         RelaySettings relaying,
         @Nullable Function<GridNetwork, WorkerConfig> worker,
+        @Nullable MetricsSettings metrics,
         long logBytes) {
     /**
      * The settings of the node's space.

@@ -23,6 +23,7 @@ import org.gridspace.discovery.RemoteCheckServer;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.keys.Identity;
+import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.server.host.SpaceHost;
@@ -32,14 +33,18 @@ import org.gridspace.tracker.TrackerServer;
 import org.gridspace.tracker.authority.CertificateAuthority;
 import org.gridspace.tracker.relay.Relay;
 import org.gridspace.tracker.relay.RelayClient;
+import org.gridspace.viewer.http.MetricsServer;
+import org.gridspace.viewer.metrics.HostMetrics;
+import org.gridspace.viewer.metrics.Metric;
+import org.gridspace.viewer.metrics.Scrape;
 import org.gridspace.vocabulary.HostPort;
 import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the services of a node (tracker, relay, space and worker) for one set of credentials and one address. Modified
- * only by the node's thread; readable from any thread.
+ * Runs the services of a node (tracker, relay, space, worker and metrics) for one set of credentials and one address.
+ * Modified only by the node's thread; readable from any thread.
  */
 final class NodeServices implements AutoCloseable {
     private static final Logger LOG = System.getLogger(NodeServices.class.getName());
@@ -60,6 +65,9 @@ final class NodeServices implements AutoCloseable {
     private final SupervisedService<RelayClient> relayConnection = new SupervisedService<>("relay connection");
     private final SupervisedService<RemoteCheckServer> check = new SupervisedService<>("check service");
     private final SupervisedService<WorkerNode> worker = new SupervisedService<>("worker");
+    private final SupervisedService<MetricsServer> metrics = new SupervisedService<>("metrics server");
+    private final WorkerMetrics workerMetrics = new WorkerMetrics();
+    private final HostMetrics hostMetrics = new HostMetrics();
     private volatile List<TrackerAddress> trackers = List.of();
     private List<String> groups;
     private List<Object> lastPublished = List.of();
@@ -175,11 +183,25 @@ final class NodeServices implements AutoCloseable {
         WorkerConfig config = wanted == null || !mayRunTasks() ? null : overrides.limit(wanted.apply(network));
         worker.reconcile(
                 config == null ? null : List.of(config, Node.stamp(config.policy())),
-                () -> WorkerNode.start(Objects.requireNonNull(config), isPaused()));
+                () -> workerMetrics.count(WorkerNode.start(Objects.requireNonNull(config), isPaused())));
         synchronized (this) {
             pause(isPaused);
         }
         publishChanges();
+        MetricsSettings scraping = plan.metrics();
+        metrics.reconcile(scraping, () -> Objects.requireNonNull(scraping).serve(network, this::report));
+    }
+
+    private void report(Scrape scrape, @Nullable Member reader) {
+        workerMetrics.report(scrape, worker.running().isPresent());
+        space.running().ifPresent(hosted -> hostMetrics.report(scrape, hosted.localReplicas(), reader));
+        scrape.set(Metric.NODE_FAILED_SERVICES, serviceProblems().count());
+    }
+
+    private Stream<String> serviceProblems() {
+        return Stream.of(tracker, relay, space, relayConnection, check, worker, metrics)
+                .map(SupervisedService::problem)
+                .filter(problem -> !problem.isEmpty());
     }
 
     private boolean mayRunTasks() {
@@ -367,6 +389,7 @@ final class NodeServices implements AutoCloseable {
                         .add("tasks", its.stats().inHand())
                         .add("done", its.stats().done()));
         worker.running().ifPresent(its -> its.problems().forEach(problem -> status.add("problems", problem)));
+        metrics.running().ifPresent(server -> status.add("metrics", server.uri()));
         if (!mayRunTasks()) {
             status.add("worker", "none, because the credentials lack the roles worker and lender");
         }
@@ -381,8 +404,7 @@ final class NodeServices implements AutoCloseable {
                             + ", but this machine does not have that address now; to move"
                             + " the tracker, change the setting 'host'");
         }
-        Stream.of(tracker, relay, space, relayConnection, check, worker)
-                .forEach(part -> status.add("problems", part.problem()));
+        serviceProblems().forEach(problem -> status.add("problems", problem));
     }
 
     /** Says where others reach the space, and whether a relay has confirmed that. */
@@ -410,6 +432,7 @@ final class NodeServices implements AutoCloseable {
                     "Cannot delete the file through which local programs find this node; they ignore it once the node has stopped",
                     e);
         }
-        Stream.of(worker, check, relayConnection, space, relay, tracker).forEach(SupervisedService::close);
+        Stream.of(metrics, worker, check, relayConnection, space, relay, tracker)
+                .forEach(SupervisedService::close);
     }
 }

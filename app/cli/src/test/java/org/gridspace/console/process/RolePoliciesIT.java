@@ -2,6 +2,12 @@ package org.gridspace.console.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsSecurityManager
 @ExtendWith(SmallClassPath.class)
 class RolePoliciesIT {
+    private static final String TOKEN = "0123456789abcdef";
+
     private Path folder;
     private Unpacked unpacked;
     private Path data;
@@ -50,13 +58,27 @@ class RolePoliciesIT {
         return role.err().stream().filter(line -> !line.startsWith("WARNING: ")).toList();
     }
 
+    private static String metrics(Launched role) throws IOException {
+        String prefix = "Metrics: ";
+        role.awaitOut(prefix);
+        URLConnection connection =
+                URI.create(role.out().get(1).substring(prefix.length())).toURL().openConnection(Proxy.NO_PROXY);
+        connection.setRequestProperty("Authorization", "Bearer " + TOKEN);
+        try (InputStream in = connection.getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
     @Test
     void job_throughRolesUnderTheirPolicies_runs() throws Exception {
+        Path token = Files.writeString(folder.resolve("token"), TOKEN);
         try (Launched space = unpacked.secured(
                 "space",
                 "render",
                 "--tracker",
                 address,
+                "--metrics-port=0",
+                "--metrics-token=" + token,
                 "--data",
                 data.resolve("render").toString())) {
             assertThat(space.awaitReady()).contains("render");
@@ -64,6 +86,8 @@ class RolePoliciesIT {
                             "worker",
                             "--slots",
                             "1",
+                            "--metrics-port=0",
+                            "--metrics-token=" + token,
                             "--tracker",
                             address,
                             "--policy",
@@ -78,6 +102,8 @@ class RolePoliciesIT {
                     assertThat(futures.get(i).get()).isEqualTo(new Spin(i, 1_000).call());
                 }
                 assertThat(data).isNotEmptyDirectory();
+                assertThat(metrics(space)).contains("gridspace_space_entries", "process_resident_memory_bytes");
+                assertThat(metrics(worker)).contains("gridspace_worker_slots 1.0", "process_resident_memory_bytes");
                 for (Launched role : List.of(worker, space, tracker)) {
                     assertThat(role.err()).anyMatch(line -> line.contains("Security Manager"));
                     assertThat(complaints(role)).isEmpty();

@@ -38,6 +38,7 @@ import org.gridspace.server.backup.RestoredSpaceState;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.MemoryLog;
 import org.gridspace.server.net.ConnectionLimits;
+import org.gridspace.server.net.LocalReplica;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.server.replication.ReplicaCatchUp;
@@ -426,6 +427,11 @@ public final class SpaceHost implements AutoCloseable {
         } catch (IOException e) {
             return List.of(); // the replica is still being opened
         }
+    }
+
+    /** Returns the replica of this host's space, and those that the host stores for other hosts. */
+    public List<LocalReplica> localReplicas() {
+        return space.server().replicas();
     }
 
     /** Returns whether the host has stopped or is stopping. */

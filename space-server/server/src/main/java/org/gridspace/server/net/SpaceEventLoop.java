@@ -12,13 +12,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.insight.Answer;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Outcome;
@@ -39,9 +42,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the service of one space on a Netty event loop and holds the state that its connections share. Confined to that
- * event loop.
+ * event loop, except for the methods of {@link LocalReplica}.
  */
-final class SpaceEventLoop {
+final class SpaceEventLoop implements LocalReplica {
     private static final Logger LOG = System.getLogger(SpaceEventLoop.class.getName());
 
     private static final int MAX_WARNINGS = 20;
@@ -120,6 +123,25 @@ final class SpaceEventLoop {
 
     UUID spaceId() {
         return spaceId;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public SpaceAccessControl permits() {
+        return service.permits();
+    }
+
+    @Override
+    public CompletableFuture<Optional<Answer.Figures>> figures() {
+        try {
+            return CompletableFuture.supplyAsync(service::figures, this::execute);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     ConnectionBufferLimiter bufferLimiter() {

@@ -1,5 +1,6 @@
 package org.gridspace.server.net;
 
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,6 +47,10 @@ final class SpaceRegistry {
 
     void close(SpaceEventLoop loop) {
         loops.remove(loop.spaceId(), loop);
+    }
+
+    List<LocalReplica> replicas() {
+        return List.copyOf(loops.values());
     }
 
     /** Returns the event loop of the given space, or null if this process does not serve it. */

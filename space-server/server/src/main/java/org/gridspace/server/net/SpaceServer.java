@@ -19,6 +19,7 @@ import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -255,6 +256,11 @@ public final class SpaceServer implements AutoCloseable {
     public @Nullable SpaceAccessControl permits(UUID space) {
         SpaceEventLoop its = loop.registry().find(space);
         return its == null ? null : its.service().permits();
+    }
+
+    /** Returns the replicas that are served at this server's port, including its own. */
+    public List<LocalReplica> replicas() {
+        return loop.registry().replicas();
     }
 
     /** Returns the gateway for JERI calls at the same port. */

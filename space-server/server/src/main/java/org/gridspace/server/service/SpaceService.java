@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -301,6 +302,13 @@ public final class SpaceService {
      */
     boolean inspect(long session, Question question, Consumer<Answer> receiver) {
         return !engine.isScoped(session) && inspections.ask(question, engine, receiver);
+    }
+
+    /** Returns the statistics of the space, or an empty result if this replica does not serve clients. */
+    public Optional<Answer.Figures> figures() {
+        Answer answer =
+                open ? engine.inspect(new Question.Figures(), inspections).immediateAnswer() : null;
+        return Optional.ofNullable((Answer.Figures) answer);
     }
 
     /** Records the name that a client has reported. */

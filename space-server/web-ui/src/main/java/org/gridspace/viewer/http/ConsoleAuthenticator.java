@@ -82,20 +82,28 @@ final class ConsoleAuthenticator {
     /** Checks the encryption, host, origin and content type of a request, and throws if one is not acceptable. */
     void check(HttpRequest request, boolean cameEncrypted) {
         String host = request.headers().get(HttpHeaderNames.HOST, "");
-        String origin = request.headers().get(HttpHeaderNames.ORIGIN);
         if (isEncrypted() && !cameEncrypted) {
             throw forbidden("This console requires HTTPS. Run `gridspace console --link` to get its address.");
         } else if (!hosts.contains(host)) {
             throw forbidden("The host name in the request does not belong to this console.");
-        } else if (origin != null && !origin.equals((cameEncrypted ? "https://" : "http://") + host)) {
-            throw forbidden("Requests from pages of other sites are not allowed.");
         }
+        requireSameOrigin(request, cameEncrypted);
         if (request.method().equals(HttpMethod.POST)) {
             CharSequence type = request.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
             if (!type.toString().startsWith(HttpHeaderValues.APPLICATION_JSON.toString())) {
                 throw new HttpStatusException(
                         HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE, "The content type must be application/json.");
             }
+        }
+    }
+
+    /** Throws if a request comes from a page of another site. */
+    static void requireSameOrigin(HttpRequest request, boolean cameEncrypted) {
+        String origin = request.headers().get(HttpHeaderNames.ORIGIN);
+        String own =
+                (cameEncrypted ? "https://" : "http://") + request.headers().get(HttpHeaderNames.HOST, "");
+        if (origin != null && !origin.equals(own)) {
+            throw forbidden("Requests from pages of other sites are not allowed.");
         }
     }
 

@@ -27,6 +27,7 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.viewer.metrics.Scrape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,7 @@ record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, R
         write(response(HttpResponseStatus.OK, page.type(), page.content(), keep));
     }
 
-    /** Responds with an image or a download, or with any other value as JSON. */
+    /** Responds with an image, a download or metrics, or with any other value as JSON. */
     void respond(@Nullable Object value) {
         if (value instanceof FieldImage image) {
             write(response(HttpResponseStatus.OK, image.type(), image.file(), NO_STORE));
@@ -67,6 +68,8 @@ record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, R
             response.headers()
                     .set(HttpHeaderNames.CONTENT_DISPOSITION, "attachment; filename=\"" + download.name() + "\"");
             write(response);
+        } else if (value instanceof MetricsRoute.Text metrics) {
+            write(response(HttpResponseStatus.OK, Scrape.CONTENT_TYPE, metrics.content(), NO_STORE));
         } else {
             json(HttpResponseStatus.OK, value, null);
         }

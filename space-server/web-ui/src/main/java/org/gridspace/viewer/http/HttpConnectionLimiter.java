@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.PlaintextRejection;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +51,7 @@ final class HttpConnectionLimiter {
         this.isRemotelyReachable = isRemotelyReachable;
     }
 
-    void receive(Channel channel, ConsoleAuthenticator authenticator) {
+    void receive(Channel channel, Function<HttpMessage, @Nullable BrowserLogin> logins) {
         if (keys != null) {
             count(channel, "", MAX_ANONYMOUS_CONNECTIONS);
             channel.closeFuture().addListener(closed -> forget(channel));
@@ -62,7 +64,7 @@ final class HttpConnectionLimiter {
                         .setMaxHeaderSize(isRemotelyReachable ? MAX_REMOTE_HEADER_BYTES : MAX_HEADER_BYTES)))
                 .addLast(new LimitedRequestAggregator(request -> keys == null
                         ? LimitedRequestAggregator.MAX_BODY_BYTES
-                        : admit(channel, authenticator.login(request))));
+                        : admit(channel, logins.apply(request))));
     }
 
     /** Counts a connection for its member and returns the maximum size of its request body in bytes. */

@@ -95,6 +95,14 @@ public final class GridMonitor implements AutoCloseable {
         return view.copy();
     }
 
+    /** Polls the known spaces unless that has just happened, so that the next view does not find a busy space late. */
+    public void awaitPolls(Duration longest) {
+        Listing grid = listed;
+        if (grid != null) {
+            await(shown(grid).stream().map(MonitoredSpace::poll), System.nanoTime() + longest.toNanos());
+        }
+    }
+
     /** Returns the last poll of a space, if there has been one. */
     public Optional<SpaceOverview> overview(String space) {
         return Optional.ofNullable(spaces.get(space)).map(its -> its.poller().overview());

@@ -21,6 +21,11 @@ public record GridOverview(
         workers = List.copyOf(workers);
     }
 
+    /** Returns whether a tracker has answered. Otherwise the workers are outdated or missing. */
+    public boolean hasTracker() {
+        return !problems.contains(GridProblems.NO_TRACKER);
+    }
+
     /**
      * A problem that needs attention.
      *

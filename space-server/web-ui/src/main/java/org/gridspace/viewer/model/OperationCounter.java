@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * new host, or from that host's start time if it started counting after the previous poll. Confined to one thread at a
  * time.
  */
-final class OperationCounter {
+public final class OperationCounter {
     private static final int MAX_TYPES = 1024;
 
     private final Map<Integer, Count> totals = new HashMap<>();
@@ -25,11 +25,14 @@ final class OperationCounter {
     private Answer.@Nullable Figures last;
 
     /** The number of operations since the first poll. */
-    record Count(long written, long taken, long read) {
+    public record Count(long written, long taken, long read) {
         Count plus(long moreWritten, long moreTaken, long moreRead) {
             return new Count(written + moreWritten, taken + moreTaken, read + moreRead);
         }
     }
+
+    /** The figures of one poll, and the totals up to that poll. */
+    public record Reading(Answer.Figures figures, Count total) {}
 
     /** The counters that a host last reported, and the accumulated totals at that time. */
     private record Baseline(Map<Integer, Answer.TypeFigures> types, Map<Integer, Count> totals, Count total) {}
@@ -39,7 +42,7 @@ final class OperationCounter {
      *
      * @param place identifies the host
      */
-    void update(Answer.Figures figures, String place) {
+    public Reading update(Answer.Figures figures, String place) {
         Answer.Figures before = last;
         boolean isAnother = before != null && figures.lastEntry() < before.lastEntry();
         if (isAnother) { // a new space with the same name, so all of its counts are new
@@ -54,6 +57,7 @@ final class OperationCounter {
         bySince.put(figures.sinceMillis(), new Baseline(types, new HashMap<>(totals), total));
         readsAt.put(key(figures, place), sum(figures).read());
         last = figures;
+        return new Reading(figures, total);
     }
 
     private static String key(Answer.Figures figures, String place) {

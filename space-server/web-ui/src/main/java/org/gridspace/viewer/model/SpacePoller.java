@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +59,7 @@ public final class SpacePoller implements AutoCloseable {
     private volatile long aheadMillis;
 
     private volatile @Nullable SpaceClient client;
+    private volatile OperationCounter.@Nullable Reading reading;
     private volatile @Nullable SpaceOverview overview;
     private volatile @Nullable SpaceJobs jobs;
     private volatile List<SpaceOverview.Alert> otherAlerts = List.of();
@@ -137,6 +139,11 @@ public final class SpacePoller implements AutoCloseable {
     /** Returns the lookup for access rights in the space. */
     public SpaceRightsLookup rights() {
         return rights;
+    }
+
+    /** Returns the figures that the space has last reported, and its operations since the first poll. */
+    public Optional<OperationCounter.Reading> reading() {
+        return Optional.ofNullable(reading);
     }
 
     /** Returns the operation rates of the last hour. */
@@ -292,7 +299,7 @@ public final class SpacePoller implements AutoCloseable {
         String place = space.onlooker().place();
         Answer.Figures figures = get(space.onlooker().look(new Question.Figures(), Answer.Figures.class));
         long nanos = System.nanoTime();
-        counter.update(figures, place);
+        reading = counter.update(figures, place);
         Answer.Heaps heaps = get(space.onlooker().look(new Question.Heaps(), Answer.Heaps.class));
         aheadMillis = figures.nowMillis() - System.currentTimeMillis();
         SpaceJobs found = inspector.read(space, figures, System.currentTimeMillis());

@@ -1,0 +1,59 @@
+package org.gridspace.console.node;
+
+import org.gridspace.viewer.metrics.Metric;
+import org.gridspace.viewer.metrics.Scrape;
+import org.gridspace.worker.WorkerNode;
+import org.gridspace.worker.WorkerStats;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the worker of this process. The counters keep growing when a node restarts its worker. Thread-safe. */
+public final class WorkerMetrics {
+    private WorkerStats earlier = new WorkerStats(0, 0, 0, 0, 0, 0, 0);
+    private @Nullable WorkerNode latest;
+
+    /** Counts the tasks of a worker that has just started, in addition to those of its stopped predecessors. */
+    public synchronized WorkerNode count(WorkerNode started) {
+        earlier = totals();
+        latest = started;
+        return started;
+    }
+
+    private WorkerStats totals() {
+        if (latest == null) {
+            return earlier;
+        }
+        WorkerStats now = latest.stats();
+        return new WorkerStats(
+                earlier.done() + now.done(),
+                earlier.failed() + now.failed(),
+                earlier.cancelled() + now.cancelled(),
+                earlier.refused() + now.refused(),
+                earlier.lost() + now.lost(),
+                now.inHand(),
+                now.children());
+    }
+
+    /**
+     * Reports the counters, unless no worker has ever started.
+     *
+     * @param isRunning whether the latest worker is running, in which case its state is reported too
+     */
+    public synchronized void report(Scrape scrape, boolean isRunning) {
+        WorkerNode worker = latest;
+        if (worker == null) {
+            return;
+        }
+        WorkerStats totals = totals();
+        scrape.set(Metric.TASKS_FINISHED_TOTAL, totals.done(), "returned");
+        scrape.set(Metric.TASKS_FINISHED_TOTAL, totals.failed(), "failed");
+        scrape.set(Metric.TASKS_FINISHED_TOTAL, totals.cancelled(), "cancelled");
+        scrape.set(Metric.TASKS_FINISHED_TOTAL, totals.refused(), "refused");
+        scrape.set(Metric.TASK_LEASES_LOST_TOTAL, totals.lost());
+        if (isRunning) {
+            scrape.set(Metric.WORKER_ACCEPTING, worker.suspensionReason().isEmpty() ? 1 : 0);
+            scrape.set(Metric.WORKER_SLOTS, worker.slots());
+            scrape.set(Metric.WORKER_LEASES, totals.inHand());
+            scrape.set(Metric.WORKER_SANDBOX_PROCESSES, totals.children());
+        }
+    }
+}

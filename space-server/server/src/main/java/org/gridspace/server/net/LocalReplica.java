@@ -1,0 +1,21 @@
+package org.gridspace.server.net;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.gridspace.insight.Answer;
+import org.gridspace.server.access.SpaceAccessControl;
+
+/** A replica of a space that runs in this process, as monitoring sees it. Thread-safe. */
+public interface LocalReplica {
+    /** Returns the name of the space. */
+    String name();
+
+    /** Returns the access control of the space. */
+    SpaceAccessControl permits();
+
+    /**
+     * Returns the statistics of the space, which are empty unless this replica is the leader. The future fails or never
+     * completes if the replica is closed.
+     */
+    CompletableFuture<Optional<Answer.Figures>> figures();
+}

@@ -1,0 +1,64 @@
+package org.gridspace.viewer.metrics;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The metrics of Gridspace. A metric is a counter if its name ends with {@code _total}, and otherwise a gauge. Each label
+ * other than {@code space} has a fixed set of values, so jobs, tasks and workers never add series.
+ */
+public enum Metric {
+    PROBLEMS("Problems that the console shows.", "level"),
+    JOBS("Open jobs.", "space", "state"),
+    TASKS("Unfinished tasks of open jobs.", "space", "state"),
+    WORKERS("Registered workers.", "state"),
+    SLOTS("Slots of the registered workers.", "state"),
+
+    SPACE_UP("Whether the space answers the console.", "space"),
+    SPACE_REPLICAS("Hosts that store the space.", "space"),
+    SPACE_REPLICA_SILENCE_SECONDS("Longest time since a replica answered the leader.", "space"),
+    SPACE_LEADER("Whether this process leads the space, rather than only storing a replica.", "space"),
+
+    SPACE_ENTRIES("Entries in the space.", "space"),
+    SPACE_ENTRY_BYTES("Size of the fields of all entries.", "space"),
+    SPACE_OPERATIONS_TOTAL(
+            "Entries written, taken and read since this process first queried the space.", "space", "kind"),
+    SPACE_SESSIONS("Open client sessions.", "space"),
+    SPACE_BLOCKED_REQUESTS("Reads and takes that wait for an entry.", "space"),
+    SPACE_TRANSACTIONS("Open transactions.", "space"),
+    SPACE_HEAP_USED_BYTES("Upper bound of the live data in the leader's heap.", "space"),
+    SPACE_HEAP_LIMIT_BYTES("Live data in the leader's heap above which writes are refused.", "space"),
+    SPACE_DISK_FREE_BYTES("Free space on the leader's disk.", "space"),
+    SPACE_DISK_SIZE_BYTES("Size of the leader's disk.", "space"),
+
+    TASKS_FINISHED_TOTAL("Tasks that the worker of this process has finished.", "outcome"),
+    TASK_LEASES_LOST_TOTAL("Task leases that ended before the worker could store the result."),
+    WORKER_ACCEPTING("Whether the worker accepts tasks."),
+    WORKER_SLOTS("Tasks that the worker can run at a time."),
+    WORKER_LEASES("Tasks and batches of tasks that the worker has leased."),
+    WORKER_SANDBOX_PROCESSES("Sandbox processes that belong to jobs."),
+    NODE_FAILED_SERVICES("Services that the node should run but cannot.");
+
+    private final String help;
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    private final List<String> labels;
+
+    Metric(String help, String... labels) {
+        this.help = help;
+        this.labels = List.of(labels);
+    }
+
+    /** Returns the name that queries use. */
+    public String seriesName() {
+        return "gridspace_" + name().toLowerCase(Locale.ROOT);
+    }
+
+    String help() {
+        return help;
+    }
+
+    List<String> labels() {
+        return labels;
+    }
+}
