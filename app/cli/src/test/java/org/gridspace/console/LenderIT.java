@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
+import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.discovery.GridNetwork;
@@ -36,6 +37,8 @@ import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobIds;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.TimingEntry;
+import org.gridspace.job.TimingReport;
 import org.gridspace.keys.CredentialsDirectory;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
@@ -222,7 +225,7 @@ class LenderIT {
     }
 
     @Test
-    void batches_runAndAreSplitOnLenders() {
+    void batches_runAndAreSplitOnLenders() throws Exception {
         try (GridExecutor pool = ada.executor("batches")) {
             List<Integer> numbers = IntStream.range(0, 1_000).boxed().toList();
             List<GridFuture<Integer>> futures = numbers.stream()
@@ -230,6 +233,9 @@ class LenderIT {
                     .toList();
 
             assertThat(futures).map(GridFuture::join).isEqualTo(numbers);
+            assertThat(ada.typedSpace().read(Query.like(TimingEntry.template(pool.jobId())), LONG))
+                    .flatMap(TimingReport::of)
+                    .isPresent();
         }
     }
 

@@ -66,8 +66,7 @@ final class JobConnection {
         this.results = new ResultCollector(client, id, job.name(), listener::onResult, this::onFailure);
         this.output = new TaskOutputCollector(
                 client, id, job.name(), job.options().output(), job.lifecycle()::future, job.statusLine(), log);
-        this.status =
-                new JobStatusReporter(client, id, job.name(), job::taskCounts, log, threads, listener::onCancelled);
+        this.status = new JobStatusReporter(client, job, log, listener::onCancelled);
         this.keys = new JobKeyResponder(client, id, job.trusted(), threads);
     }
 
@@ -93,9 +92,7 @@ final class JobConnection {
         output.start();
         results.start();
         leases.start(job.grid().timer());
-        if (!job.trusted().areInProcess()) {
-            status.start(job.grid().timer());
-        }
+        status.start(job.grid().timer());
     }
 
     /**

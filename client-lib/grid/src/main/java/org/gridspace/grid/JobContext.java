@@ -23,7 +23,7 @@ record JobContext(
     }
 
     TaskCounters.Counts taskCounts() {
-        return lifecycle.counters().counts(lifecycle.unfinished().size());
+        return lifecycle.counts();
     }
 
     /** Prints a line for the user, after the name of the job. */

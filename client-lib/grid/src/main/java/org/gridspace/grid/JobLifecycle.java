@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.gridspace.failure.GridException;
+import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ final class JobLifecycle {
     private final String name;
     private final Runnable onDrained;
     private final TaskCounters counters = new TaskCounters();
+    private final JobStatistics statistics = new JobStatistics();
     private final ConcurrentHashMap<Integer, SubmittedTask> unfinished = new ConcurrentHashMap<>();
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -93,6 +95,7 @@ final class JobLifecycle {
             var submitted = new SubmittedTask(nextNumber++, future);
             admitted++;
             counters.submitted();
+            statistics.onSubmitted(unfinished.size(), future.body() instanceof MapBatch);
             unfinished.put(submitted.number(), submitted);
             return submitted;
         } catch (InterruptedException e) {
@@ -115,6 +118,20 @@ final class JobLifecycle {
         return counters;
     }
 
+    /** Returns the current task counts. The lock keeps a task that is being submitted from counting as returned. */
+    TaskCounters.Counts counts() {
+        lock.lock();
+        try {
+            return counters.counts(unfinished.size());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    JobStatistics statistics() {
+        return statistics;
+    }
+
     /** Returns a live view of the unfinished tasks. */
     Collection<SubmittedTask> unfinished() {
         return unfinished.values();
@@ -133,13 +150,18 @@ final class JobLifecycle {
      */
     @Nullable
     SubmittedTask finish(int number) {
-        return unfinished.remove(number);
+        SubmittedTask submitted = unfinished.remove(number);
+        if (submitted != null && submitted.future().isAwaited()) {
+            statistics.onWaitEnded();
+        }
+        return submitted;
     }
 
     /** Fails a task that will have no result. Does nothing if the task has already finished. */
     void fail(SubmittedTask submitted, GridException why) {
         if (unfinished.remove(submitted.number(), submitted)) {
             counters.failed();
+            statistics.failures().addTask(submitted.number(), why);
             submitted.future().fail(why);
             end(submitted);
         }

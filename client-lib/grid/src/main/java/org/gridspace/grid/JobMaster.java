@@ -254,6 +254,7 @@ final class JobMaster {
     /** Starts the job's background activities just before the first task is sent. */
     private void begin(long inputBytes) {
         SpaceClients.addExitAction(onExit);
+        lifecycle.statistics().start();
         dispatcher.start(session.timer(), inputBytes);
         resultFolder.open();
         connection.get().start();

@@ -13,7 +13,6 @@ import org.gridspace.client.Onlooker;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
-import org.gridspace.grid.dispatch.SpaceLink;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.StatusEntry;
@@ -21,9 +20,9 @@ import org.gridspace.vocabulary.DualClockTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes a job's status and log to the space, and watches for a request from another process to cancel the job. A
- * job that finishes within {@value #FIRST_MILLIS} ms and prints nothing makes no status or log requests; any other job
- * makes at most three small requests per second. Thread-safe.
+ * Publishes a job's status, details and log to the space, and watches for a request from another process to cancel the
+ * job. A job that finishes within {@value #FIRST_MILLIS} ms and prints nothing makes no request for these; any other job
+ * makes a few small requests per second. Thread-safe.
  */
 final class JobStatusReporter {
     /**
@@ -32,13 +31,19 @@ final class JobStatusReporter {
     static final long KEPT_MILLIS = 3_600_000;
 
     private static final long LEASE_MILLIS = KEPT_MILLIS * 3 / 2;
-    private static final long FIRST_MILLIS = 250;
+    private static final long FIRST_MILLIS = StatusEntry.MIN_JOB_MILLIS;
     private static final long PERIOD_MILLIS = 1_000;
+    private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(LEASE_MILLIS) / 3;
+    private static final long TRIM_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final SpaceClient client;
     private final UUID job;
     private final String name;
     private final Supplier<TaskCounters.Counts> taskCounts;
+    private final JobStatistics statistics;
+    private final ReplacedEntry status;
+    private final JobDetailsWriter details;
+    private final JobRetention retention;
     private final JobLogWriter log;
     private final Executor threads;
     private final Runnable onCancelled;
@@ -46,34 +51,31 @@ final class JobStatusReporter {
     private final AtomicReference<@Nullable PendingMatch<ControlEntry>> cancelWatch = new AtomicReference<>();
     private volatile int java = QueuedTaskEntry.OLDEST_JAVA;
     private volatile long sinceMillis;
-    private volatile boolean hasWriteFailed;
     private @Nullable ScheduledFuture<?> tickTask; // guarded by lock, as are the fields below
     private TaskCounters.@Nullable Counts lastReported;
     private DualClockTime lastReportedAt = DualClockTime.now();
-    private @Nullable CompletableFuture<SpaceLease> lease;
+    private DualClockTime renewedAt = lastReportedAt;
+    private DualClockTime trimmedAt = lastReportedAt;
+    private CompletableFuture<?> trimming = CompletableFuture.completedFuture(null);
     private boolean over;
 
     /**
      * Creates the reporter for one job.
      *
      * @param log the job's log, which is flushed together with the status
-     * @param threads runs the writes to the space, which may block
      * @param onCancelled called when another process cancels the job; must not block
      */
-    JobStatusReporter(
-            SpaceClient client,
-            UUID job,
-            String name,
-            Supplier<TaskCounters.Counts> taskCounts,
-            JobLogWriter log,
-            Executor threads,
-            Runnable onCancelled) {
+    JobStatusReporter(SpaceClient client, JobContext context, JobLogWriter log, Runnable onCancelled) {
         this.client = client;
-        this.job = job;
-        this.name = name;
-        this.taskCounts = taskCounts;
+        this.job = context.id();
+        this.name = context.name();
+        this.taskCounts = context::taskCounts;
+        this.statistics = context.lifecycle().statistics();
+        this.threads = context.grid().callbacks();
+        this.status = new ReplacedEntry(client, LEASE_MILLIS);
+        this.details = new JobDetailsWriter(client, job, statistics, threads, LEASE_MILLIS);
+        this.retention = new JobRetention(client, job);
         this.log = log;
-        this.threads = threads;
         this.onCancelled = onCancelled;
     }
 
@@ -120,12 +122,17 @@ final class JobStatusReporter {
     }
 
     private boolean isDue(DualClockTime now) {
+        TaskCounters.Counts present = taskCounts.get();
         return !over
                 && (cancelWatch.get() == null
-                        || hasWriteFailed
                         || log.isDue(now)
-                        || now.nanosSince(lastReportedAt) > LEASE_MILLIS * 1_000_000 / 3
-                        || !taskCounts.get().equals(lastReported));
+                        || isStatusDue(present, now)
+                        || details.isDue(present, now)
+                        || now.nanosSince(renewedAt) > RENEWAL_NANOS);
+    }
+
+    private boolean isStatusDue(TaskCounters.Counts present, DualClockTime now) {
+        return status.isOutdated() || !present.equals(lastReported) || now.nanosSince(lastReportedAt) > RENEWAL_NANOS;
     }
 
     private void publish() {
@@ -139,17 +146,28 @@ final class JobStatusReporter {
                 watchForCancellation();
             }
             log.flush(now);
-            if (lastReported == null) {
-                new JobRetention(client).trim(); // killed programs do not clean up
-            }
+            maintainHistory(now);
             TaskCounters.Counts present = taskCounts.get();
-            if (hasWriteFailed
-                    || !present.equals(lastReported)
-                    || now.nanosSince(lastReportedAt) > LEASE_MILLIS * 1_000_000 / 3) {
+            if (isStatusDue(present, now)) {
                 write(present, now);
+            }
+            if (details.isDue(present, now)) {
+                details.write(present, false, now);
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Trims at the start, because killed programs do not clean up, and then while workers add timings. */
+    private void maintainHistory(DualClockTime now) {
+        if (lastReported == null || trimming.isDone() && now.nanosSince(trimmedAt) > TRIM_NANOS) {
+            trimmedAt = now;
+            trimming = retention.trim();
+        }
+        if (now.nanosSince(renewedAt) > RENEWAL_NANOS) {
+            renewedAt = now;
+            retention.renewTimings();
         }
     }
 
@@ -166,20 +184,9 @@ final class JobStatusReporter {
         entry.java = java > QueuedTaskEntry.OLDEST_JAVA ? java : null;
         entry.endMillis = over ? System.currentTimeMillis() : null;
         entry.over = over ? true : null;
-        CompletableFuture<SpaceLease> last = lease;
-        hasWriteFailed = false;
-        CompletableFuture<SpaceLease> fresh = client.write(entry, LEASE_MILLIS);
-        if (last != null) {
-            fresh.thenRun(() -> last.thenAccept(SpaceLease::cancelAsync));
-        }
-        lease = fresh.exceptionallyCompose(
-                failure -> { // the previous entry is still to be removed
-                    hasWriteFailed = SpaceLink.isOutage(failure);
-                    return last == null ? CompletableFuture.failedFuture(failure) : last;
-                });
         lastReported = present;
         lastReportedAt = now;
-        return fresh;
+        return status.write(entry);
     }
 
     private void watchForCancellation() {
@@ -217,7 +224,8 @@ final class JobStatusReporter {
             if (match != null) {
                 match.withdraw();
             }
-            return lastReported == null && !log.isUsed() ? CompletableFuture.completedFuture(null) : last();
+            boolean isOld = tickTask != null && statistics.ageMillis() >= FIRST_MILLIS; // the first tick may be late
+            return lastReported != null || isOld || log.isUsed() ? last() : CompletableFuture.completedFuture(null);
         } finally {
             lock.unlock();
         }
@@ -226,8 +234,8 @@ final class JobStatusReporter {
     private CompletableFuture<?> last() {
         DualClockTime now = DualClockTime.now();
         CompletableFuture<?> lines = log.flush(now);
-        return write(taskCounts.get(), now)
-                .thenCombine(lines, (status, written) -> status)
-                .thenRun(() -> new JobRetention(client).trim());
+        TaskCounters.Counts present = taskCounts.get();
+        return CompletableFuture.allOf(lines, details.write(present, true, now), write(present, now))
+                .thenRun(retention::trim);
     }
 }

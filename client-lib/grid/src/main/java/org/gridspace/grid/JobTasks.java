@@ -85,7 +85,9 @@ final class JobTasks {
      * @param isRepeatable see {@link DispatchedTask#isRepeatable}
      */
     void send(SubmittedTask submitted, QueuedTaskEntry entry, boolean isRepeatable, TaskStatusReader status) {
-        int kibibytes = (entry.task == null ? 0 : entry.task.length) >> 10;
+        int bytes = entry.task == null ? 0 : entry.task.length;
+        int kibibytes = bytes >> 10;
+        lifecycle.statistics().addTaskBytes(bytes);
         try {
             if (!freeKibibytes.tryAcquire(kibibytes)) { // an interrupted thread may submit unless it has to wait
                 freeKibibytes.acquire(kibibytes);
@@ -234,6 +236,7 @@ final class JobTasks {
             attempt.count = count;
             attempt.number = number();
             attempt.attempt = ThreadLocalRandom.current().nextLong();
+            attempt.queuedMillis = lifecycle.statistics().ageMillis();
             attempt.queue = queue;
             attempt.avoids = avoids;
             attempt.runsAlone = runsAlone && count == null ? true : null;
@@ -301,6 +304,9 @@ final class JobTasks {
             }
             boolean isLost = ResultReader.isTransferFailure(vote.result(), failure)
                     && (outage.hasOccurredSince(lastAttemptNanos) || outage.hasOccurredSince(arrivedNanos));
+            if (!isLost && !isDone() && !vote.isCancellation()) {
+                lifecycle.statistics().failures().addAttempt(number(), vote.result(), failure);
+            }
             return isLost ? ResultVote.lost(vote.result()) : vote;
         }
 
@@ -342,12 +348,17 @@ final class JobTasks {
             future.setWorker(vote.result().worker);
             if (!future.isDone()) {
                 future.setResult(vote.result().kind, ResultReader.sizeOf(vote.result()));
+                lifecycle.statistics().addResultBytes(future.resultBytes());
             }
             Throwable failure = vote.failure();
             if (vote.isCancellation() || future.isCancelled()) {
                 lifecycle.counters().cancelled();
                 future.cancel(false);
             } else if (failure == null) {
+                if (vote.value() instanceof Object[] items && future.body() instanceof MapBatch) {
+                    List<Throwable> failed = MapBatchResult.failuresIn(items);
+                    lifecycle.statistics().failures().addElements(number(), vote.result(), failed);
+                }
                 future.succeed(vote.value());
             } else {
                 lifecycle.counters().failed();

@@ -61,6 +61,17 @@ record MapBatchResult(long ranNanos, int count, List<Part> parts) {
         return done == 0 ? null : new MapBatchResult(Math.max(0, ranNanos), done, parts);
     }
 
+    /** Returns the failures of elements in what a worker has returned, without validating the rest. */
+    static List<Throwable> failuresIn(@Nullable Object[] items) {
+        List<Throwable> failures = new ArrayList<>();
+        for (int i = 2; i < items.length; i += 2) {
+            if (items[i] instanceof Throwable failure && items[i - 1] instanceof Integer count && count == 0) {
+                failures.add(failure);
+            }
+        }
+        return failures;
+    }
+
     private static @Nullable Part part(long index, int count, @Nullable Object content, boolean isReduced) {
         if (count <= 0) {
             return count == 0 && content instanceof Throwable failure ? Part.ofFailure(index, failure) : null;

@@ -24,7 +24,11 @@ final class TaskCounters {
      * @param failed the number of tasks that failed
      * @param cancelled the number of tasks that were cancelled or withdrawn
      */
-    record Counts(int submitted, int returned, int failed, int cancelled) {}
+    record Counts(int submitted, int returned, int failed, int cancelled) {
+        int unfinished() {
+            return Math.max(0, submitted - returned - failed - cancelled);
+        }
+    }
 
     void submitted() {
         submitted.incrementAndGet();

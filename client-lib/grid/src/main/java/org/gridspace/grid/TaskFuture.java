@@ -49,6 +49,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
     private volatile @Nullable Object body; // cleared when the task finishes
     private volatile @Nullable Throwable failure;
     private volatile boolean local;
+    private volatile boolean isAwaited;
     private int maxRetries = Integer.MAX_VALUE; // set before the task is submitted
     private boolean holdsRandom; // confined to the submitting thread
     private long resultBytes; // set before the future is completed, as is the next field
@@ -380,7 +381,13 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         return super.get(0, TimeUnit.NANOSECONDS);
     }
 
+    /** Returns whether a thread has blocked in {@code get} or {@code join}. */
+    boolean isAwaited() {
+        return isAwaited;
+    }
+
     private void await(CompletionBlocker blocker) throws InterruptedException {
+        isAwaited = true;
         try {
             ForkJoinPool.managedBlock(blocker);
         } catch (RejectedExecutionException e) {

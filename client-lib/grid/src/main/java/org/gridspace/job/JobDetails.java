@@ -73,8 +73,8 @@ public record JobDetails(
      * @param stackTrace the stack trace of the first failure, or an empty string
      * @param isCut whether the message or the stack trace is incomplete
      * @param task the number of the first task that failed
-     * @param machines the first {@value #MAX_MACHINES} machines. The remaining failures occurred on further machines, or
-     *     on none, such as a missed deadline
+     * @param machines the first {@value #MAX_MACHINES} machines. Their counts can add up to less than {@code count},
+     *     because some failures have no machine, and the elements of one batch count once
      */
     public record FailureCause(
             String className,
@@ -90,7 +90,7 @@ public record JobDetails(
         }
     }
 
-    /** The number of failures on one machine, whose name is its worker's claim. */
+    /** The number of failed attempts on one machine, whose name is its worker's claim. */
     public record MachineCount(String machine, long count) {}
 
     /** Encodes these details. */

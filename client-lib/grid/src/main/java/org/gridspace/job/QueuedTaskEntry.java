@@ -37,6 +37,9 @@ public final class QueuedTaskEntry implements Entry {
      */
     public @Nullable Long attempt;
 
+    /** The time after the job's start at which the master wrote this entry, in milliseconds; null for a subtask. */
+    public @Nullable Long queuedMillis;
+
     /** The number of a subtask within the job. This field and the next three are null for a top-level task. */
     public @Nullable Long subtask;
 

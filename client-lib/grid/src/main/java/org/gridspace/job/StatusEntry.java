@@ -15,6 +15,9 @@ public class StatusEntry implements Entry {
     /** The number of status entries in a space above which any master may remove those of the oldest finished jobs. */
     public static final int MAX_PER_SPACE = 2_000;
 
+    /** The age in milliseconds from which a job has a status. */
+    public static final long MIN_JOB_MILLIS = 250;
+
     private static final long serialVersionUID = 1L;
 
     /** The ID of the job. */

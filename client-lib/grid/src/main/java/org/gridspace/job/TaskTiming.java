@@ -135,6 +135,33 @@ public record TaskTiming(
         return (isBatched ? usage.taskMicros : phases.runMicros) / tasks;
     }
 
+    /** Returns a copy that starts and ends the given number of microseconds later. */
+    public TaskTiming shifted(long micros) {
+        return copy(outcome, micros, phases);
+    }
+
+    /** Returns a copy with the outcome and the duration of the commit. */
+    public TaskTiming committed(Outcome end, long commitMicros) {
+        return copy(end, 0, phases.plus(new Phases(0, 0, 0, 0, 0, 0, commitMicros)));
+    }
+
+    private TaskTiming copy(Outcome end, long shiftMicros, Phases durations) {
+        return new TaskTiming(
+                slot,
+                task,
+                tasks,
+                attempts,
+                isSubtask,
+                isCold,
+                end,
+                queuedMillis,
+                startMicros + shiftMicros,
+                endMicros + shiftMicros,
+                durations,
+                usage,
+                histogram);
+    }
+
     /** Returns the histogram bucket of a run time. Bucket {@code i} starts at 2<sup>i</sup> microseconds. */
     public static int bucketOf(long micros) {
         return Math.min(BUCKETS - 1, Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(1, micros)));

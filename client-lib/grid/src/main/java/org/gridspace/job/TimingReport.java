@@ -171,7 +171,8 @@ public record TimingReport(
         long endMicros = startMicros + in.amount();
         var phases =
                 new Phases(in.amount(), in.amount(), in.amount(), in.amount(), in.amount(), in.amount(), in.amount());
-        var usage = new Usage(in.amountOrUnknown(), in.amountOrUnknown(), in.amountOrUnknown(), in.amount(), in.amount());
+        var usage =
+                new Usage(in.amountOrUnknown(), in.amountOrUnknown(), in.amountOrUnknown(), in.amount(), in.amount());
         List<Integer> histogram = new ArrayList<>();
         int uncounted = tasks;
         for (int left = in.count(attempts == 0 ? 0 : TaskTiming.BUCKETS, 1, "histogram"); left > 0; left--) {

@@ -27,14 +27,15 @@
  *
  * <p><b>Inspection.</b> A job that runs for more than a moment writes its status as a
  * {@link org.gridspace.job.StatusEntry}, and the output of its tasks as {@link org.gridspace.job.LogEntry} entries.
- * Both stay in the space for some time after the job has finished. The master also waits for a
+ * The master adds a {@link org.gridspace.job.JobDetailsEntry}, and workers add {@link org.gridspace.job.TimingEntry}
+ * entries. All stay in the space for some time after the job has finished. The master also waits for a
  * {@link org.gridspace.job.ControlEntry} that cancels the whole job.
  *
  * <p><b>Fair shares and assignments.</b> {@code docs/internals/scheduling.md} describes the entries with which a job
  * declares its owner and its requirements.
  *
  * <p>The entries are plain values and are not thread-safe; {@link org.gridspace.job.OwnerSecret} is thread-safe. This
- * package imports Jini's {@code Entry}, {@code keys}, {@code disk} and the JDK.
+ * package imports Jini's {@code Entry}, {@code keys}, {@code disk}, {@code failure}, {@code wire} and the JDK.
  */
 @NullMarked
 package org.gridspace.job;

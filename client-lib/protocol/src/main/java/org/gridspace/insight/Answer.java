@@ -132,6 +132,9 @@ public sealed interface Answer {
      */
     record Demand(String field, Filter.Comparison comparison, Cell value) {}
 
+    /** The current time of the space's clock. */
+    record Time(long nowMillis) implements Answer {}
+
     /** Reports that the subject of the query no longer exists. */
     record Gone() implements Answer {}
 

@@ -52,4 +52,10 @@ public sealed interface Question {
 
     /** Lists the heaps of shared objects that have waiting threads or are the largest. Result: {@link Answer.Heaps}. */
     record Heaps() implements Question {}
+
+    /** Requests the time of the space's clock. This query needs no right. Result: {@link Answer.Time}. */
+    record Time() implements Question {
+        /** The first protocol version with this query. */
+        public static final int SINCE_VERSION = 4;
+    }
 }

@@ -73,6 +73,8 @@ final class InspectionCodec {
             out.string(locks.after());
         } else if (question instanceof Question.Heaps) {
             out.u8(11);
+        } else if (question instanceof Question.Time) {
+            out.u8(12);
         }
     }
 
@@ -94,6 +96,7 @@ final class InspectionCodec {
             case 9 -> new Question.Transactions(in.number());
             case 10 -> new Question.Locks(in.string(RequestLimits.LOCK_NAME, "lock name"));
             case 11 -> new Question.Heaps();
+            case 12 -> new Question.Time();
             default ->
                 throw new WireFormatException("malformed request to inspect the space: unknown query kind " + kind);
         };
@@ -137,6 +140,9 @@ final class InspectionCodec {
             out.number(heaps.count());
             out.number(heaps.bytes());
             list(heaps.first(), InspectionCodec::heap, out);
+        } else if (answer instanceof Answer.Time time) {
+            out.u8(11);
+            out.number(time.nowMillis());
         }
     }
 
@@ -153,6 +159,7 @@ final class InspectionCodec {
             case 8 -> new Answer.Transactions(list(in, InspectionCodec::transaction), flag(in));
             case 9 -> new Answer.Locks(list(in, InspectionCodec::lock), flag(in));
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
+            case 11 -> new Answer.Time(in.number());
             default ->
                 throw new WireFormatException(
                         "malformed reply to an inspection of the space: unknown query result kind " + kind);

@@ -187,7 +187,7 @@ public sealed interface Request permits Request.Plain, Operation, PieceRequest, 
     record Ask(long sequence, Question question) implements Plain {
         @Override
         public int since() {
-            return 2;
+            return question instanceof Question.Time ? Question.Time.SINCE_VERSION : 2;
         }
 
         @Override

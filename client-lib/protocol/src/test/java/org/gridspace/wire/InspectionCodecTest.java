@@ -42,7 +42,8 @@ class InspectionCodecTest {
                 new Question.Clients(4),
                 new Question.Transactions(1L << 41),
                 new Question.Locks("scene"),
-                new Question.Heaps());
+                new Question.Heaps(),
+                new Question.Time());
     }
 
     static List<Answer> answers() {
@@ -52,6 +53,7 @@ class InspectionCodecTest {
                 new Answer.Piece(new byte[] {1, 2}),
                 new Answer.Waiting(List.of(WAIT), true),
                 new Answer.Gone(),
+                new Answer.Time(90_000),
                 new Answer.Explanation(
                         WAIT,
                         900,

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.gridspace.client.Held;
 import org.gridspace.client.Query;
 import org.gridspace.job.JobKey;
@@ -14,6 +15,7 @@ import org.gridspace.job.ResultEntry.Kind;
 import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.worker.sandbox.BatchRequest;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks which tasks of a leased {@linkplain TaskBatch batch} have run, and keeps their values. Not thread-safe. */
 final class BatchProgress {
@@ -120,6 +122,15 @@ final class BatchProgress {
         return ranNanos;
     }
 
+    /** Returns the run time of these tasks as the sandbox process has measured it. */
+    long reportedNanos() {
+        return reportedNanos;
+    }
+
+    int valueCount() {
+        return values.size();
+    }
+
     int valueBytes() {
         return valueBytes;
     }
@@ -138,7 +149,7 @@ final class BatchProgress {
     }
 
     /** Commits the batch with the values so far. {@code kind} is {@link TaskBatch#ENDED} or {@link TaskBatch#SPLIT}. */
-    CompletableFuture<Void> commit(Held<?> held, String kind, TaskTrust trust) {
+    CompletableFuture<Void> commit(Held<?> held, String kind, TaskTrust trust, AttemptTimer timer) {
         TaskResultEntry result = TaskResultEntry.of(batch, Kind.RETURNED);
         result.kind = kind;
         result.worker = worker;
@@ -148,6 +159,9 @@ final class BatchProgress {
         result.ranMillis = trust.isOwn() ? null : Math.round(ranNanos / 1e6);
         JobKey key = trust.key();
         result.proof = key == null ? null : key.proof(result);
-        return held.commit(List.of(result), resultLeaseMillis).thenRun(() -> counters.returned(values.size()));
+        Consumer<@Nullable Throwable> onEnd = kind.equals(TaskBatch.SPLIT) ? timer.onSplit(this) : timer.onEnd(this);
+        return held.commit(List.of(result), resultLeaseMillis)
+                .whenComplete((done, failure) -> onEnd.accept(failure))
+                .thenRun(() -> counters.returned(values.size()));
     }
 }

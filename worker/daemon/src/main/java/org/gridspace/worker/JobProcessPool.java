@@ -84,12 +84,14 @@ final class JobProcessPool implements TaskRunnerProvider {
         private final ActiveJob job;
         private final SandboxProcess sandboxProcess;
         private final ProgramClassPathFiles program;
+        private final long fetchNanos; // the time spent on fetching its code
         private volatile boolean isUsed;
 
         private long meteredNanos; // guarded by this
         private long nextFileCheckNanos = System.nanoTime(); // guarded by this
 
-        JobProcess(ActiveJob job, SandboxProcess sandboxProcess, ProgramClassPathFiles program) {
+        JobProcess(ActiveJob job, SandboxProcess sandboxProcess, ProgramClassPathFiles program, long fetchNanos) {
+            this.fetchNanos = fetchNanos;
             this.job = job;
             this.sandboxProcess = sandboxProcess;
             this.program = program;
@@ -165,6 +167,9 @@ final class JobProcessPool implements TaskRunnerProvider {
         } finally {
             evictionLock.readLock().unlock();
         }
+        if (!bound.isUsed) {
+            task.timer().onNewProcess(bound.fetchNanos);
+        }
         return new Loan(
                 bound.sandboxProcess,
                 () -> {
@@ -182,9 +187,11 @@ final class JobProcessPool implements TaskRunnerProvider {
                 throws InterruptedException, IOException, SandboxProcessDiedException,
                         CodeCache.CodeUnavailableException {
             Sandbox sandbox = binding.java.sandbox();
+            long startNanos = System.nanoTime();
             byte[] jar = code.jar(binding.client, binding.job.id(), binding.code);
+            long jarNanos = System.nanoTime() - startNanos;
             try {
-                return load(binding, jar, sandbox);
+                return load(binding, jar, jarNanos, sandbox);
             } catch (SandboxProcessDiedException e) {
                 if (e.limit().isPresent()) {
                     throw e;
@@ -192,17 +199,18 @@ final class JobProcessPool implements TaskRunnerProvider {
                 LOG.log(
                         Level.WARNING,
                         "A new sandbox process died before its first task; trying another one: " + e.toString());
-                return load(binding, jar, sandbox);
+                return load(binding, jar, jarNanos, sandbox);
             }
         }
 
-        private JobProcess load(Binding binding, byte[] jar, Sandbox sandbox)
+        private JobProcess load(Binding binding, byte[] jar, long jarNanos, Sandbox sandbox)
                 throws InterruptedException, IOException, SandboxProcessDiedException,
                         CodeCache.CodeUnavailableException {
             sandbox.restoreFiles(); // a failure here is the worker's fault, not the task's
             List<String> options = requestedOptions(jar);
             JobKey key = binding.key();
             JobProtocol protocol = binding.job.card().protocol();
+            long startNanos = System.nanoTime();
             ProgramClassPathFiles program = ProgramClassPathFiles.borrow(
                     binding.job.id(),
                     jar,
@@ -212,6 +220,7 @@ final class JobProcessPool implements TaskRunnerProvider {
                     binding.trust.isOwn() && binding.java.admission().isProgramsOwn(),
                     inputs,
                     binding.client.pieces());
+            long fetchNanos = jarNanos + System.nanoTime() - startNanos;
             SandboxProcess sandboxProcess = null;
             boolean isLoaded = false;
             try {
@@ -229,7 +238,7 @@ final class JobProcessPool implements TaskRunnerProvider {
                         program.paths().stream().map(sandbox::pathInSandbox).toList(),
                         key == null ? null : key.sandboxKeys());
                 isLoaded = true;
-                var bound = new JobProcess(binding.job, sandboxProcess, program);
+                var bound = new JobProcess(binding.job, sandboxProcess, program, fetchNanos);
                 alive.add(bound);
                 return bound;
             } finally {

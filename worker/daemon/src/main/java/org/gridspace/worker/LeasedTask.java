@@ -61,7 +61,7 @@ final class LeasedTask {
     private volatile @Nullable RenewedLease lease; // null from a split until the task has its own lease
     private volatile QueuedTaskEntry entry;
     private final TaskJdk java;
-    private final long takenAtNanos = System.nanoTime();
+    private final AttemptTimer timer = new AttemptTimer(System.nanoTime());
     private volatile boolean hasScope;
     private volatile @Nullable JobDescriptor job; // set by the slot, as is the next field
     private volatile TaskTrust trust = TaskTrust.NONE;
@@ -73,7 +73,6 @@ final class LeasedTask {
     private @Nullable PendingMatch<ControlEntry> watch;
     private @Nullable StandingLock parentLock;
     private @Nullable CompletableFuture<SpaceLease> attemptLease;
-
     private long startedAtNanos;
     private boolean running;
     private boolean isAhead; // the runner may be beyond the current task, so the batch cannot be split
@@ -104,6 +103,10 @@ final class LeasedTask {
 
     QueuedTaskEntry entry() {
         return entry;
+    }
+
+    AttemptTimer timer() {
+        return timer;
     }
 
     TaskJdk java() {
@@ -187,7 +190,7 @@ final class LeasedTask {
             taken.switchToLongest();
         }
         taken.end();
-        return its.commit(taken.held(), kind, trust);
+        return its.commit(taken.held(), kind, trust, timer);
     }
 
     /**
@@ -234,7 +237,6 @@ final class LeasedTask {
             stop(StopReason.LOST);
             return;
         }
-
         synchronized (this) {
             if (!finished) {
                 entry.attempt = own.entry().attempt;
@@ -315,7 +317,7 @@ final class LeasedTask {
     }
 
     long waitedNanos(long now) {
-        return now - takenAtNanos;
+        return now - timer.takenNanos();
     }
 
     /**

@@ -34,6 +34,8 @@ final class ResultAssembler {
     private @Nullable BlobOutputStream blobOutput;
     private @Nullable IOException problem;
     private long length;
+    private long firstPartNanos;
+    private boolean hasParts;
     private boolean finished;
 
     /**
@@ -58,8 +60,20 @@ final class ResultAssembler {
 
     /** Appends bytes to the result. Any failure is reported later by {@link #finish}. */
     void add(byte[] bytes) {
+        firstPartNanos = startNanos();
+        hasParts = true;
         chooseDestination(bytes);
         append(bytes);
+    }
+
+    /** Returns when the first part of the result arrived, or the current time if none has. */
+    long startNanos() {
+        return hasParts ? firstPartNanos : System.nanoTime();
+    }
+
+    /** Returns the size of the result so far. */
+    long length() {
+        return length;
     }
 
     /**
@@ -134,6 +148,7 @@ final class ResultAssembler {
         chooseDestination(rest);
         if (file == null && length == 0 && rest.length <= QueuedTaskEntry.MAX_BYTES) {
             result.value = rest;
+            length = rest.length;
             return;
         }
         append(rest);

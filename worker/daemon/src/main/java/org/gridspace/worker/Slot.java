@@ -19,6 +19,9 @@ import org.gridspace.job.OutputEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry.Kind;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.TaskTiming.Outcome;
+import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.Reply;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskReply;
 import org.gridspace.worker.sandbox.TaskRunner;
@@ -41,6 +44,7 @@ final class Slot implements Runnable {
      * @param overdueTasks keeps tasks from waiting behind a long one
      * @param committer commits finished tasks
      * @param usageMeter records task durations
+     * @param timings records the phases of attempts for inspection clients
      * @param faults handles the attempts that end because of this worker
      * @param answers an executor for blocking work, which writes the replies to tasks' requests
      * @param refill requests more tasks when capacity becomes free
@@ -55,6 +59,7 @@ final class Slot implements Runnable {
             OverdueTaskMonitor overdueTasks,
             TaskCommitter committer,
             UsageMeter usageMeter,
+            TimingRecorder timings,
             FaultHandler faults,
             Executor answers,
             Runnable refill) {}
@@ -79,11 +84,20 @@ final class Slot implements Runnable {
         Runnable ending = task::release;
         QueuedTaskEntry leased = task.entry();
         try {
-            ending = process(task);
+            ending = process(task, start);
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) { // the slot must survive
             onError(task, leased, e);
         } finally {
             leave(task, ending, System.nanoTime() - start);
+            publishTiming(task);
+        }
+    }
+
+    private static void publishTiming(LeasedTask task) {
+        try {
+            task.timer().publish(task.stopped() == LeasedTask.StopReason.LOST ? Outcome.LOST : Outcome.GIVEN_BACK);
+        } catch (RuntimeException | OutOfMemoryError e) { // the slot must survive
+            LOG.log(Level.DEBUG, "Cannot record the timing of a task", e);
         }
     }
 
@@ -105,6 +119,7 @@ final class Slot implements Runnable {
                 LOG.log(Level.ERROR, "Unexpected error while finishing a task", e);
                 task.release();
             } finally {
+                task.timer().leave();
                 shared.line().done(task, nanos);
                 shared.refill().run();
             }
@@ -112,7 +127,7 @@ final class Slot implements Runnable {
     }
 
     /** Runs or rejects the task, and returns the action that ends its task lease. */
-    private Runnable process(LeasedTask task) throws InterruptedException {
+    private Runnable process(LeasedTask task, long startNanos) throws InterruptedException {
         QueuedTaskEntry entry = task.entry();
         UUID jobId = entry.job;
         Integer number = task.rootTaskNumber();
@@ -128,6 +143,7 @@ final class Slot implements Runnable {
             if (job.isEmpty()) {
                 return commitAction(task, null, REFUSAL_LEASE_MILLIS); // the job no longer exists
             }
+            shared.timings().begin(task, jobId, startNanos);
             task.keepSubtaskEntry(job.get().resultLeaseMillis());
             JobDescriptor card = job.get().card();
             task.belongsTo(
@@ -235,10 +251,13 @@ final class Slot implements Runnable {
             throws InterruptedException {
         TaskRunner child = loan.runner();
         TaskResultEntry result;
+        task.timer().measure(child, job.taskMillis());
         do {
+            task.timer().enter(AttemptTimer.Phase.RUN, System.nanoTime());
             InputProvider its = inputs.get();
             result = resultIn(child, task, client, job, its);
             result.ranNanos = child.takeReportedNanos();
+            task.timer().setReportedNanos(result.ranNanos);
             stopIfDamaged(task, job, result, () -> loan.hasIntactFiles().getAsBoolean() && its.areIntact());
         } while (task.advance(result));
         if (task.stopped() == null) {
@@ -293,7 +312,10 @@ final class Slot implements Runnable {
                 TaskGateway gateway = gateway(task, client, job, inputs, outputForwarder, blockDetector, parts);
                 TaskReply reply = child.run(bytes == null ? new byte[0] : bytes, gateway);
                 ended = true;
-                return results(task).of(reply, parts);
+                task.timer().enter(AttemptTimer.Phase.UPLOAD, parts.startNanos());
+                TaskResultEntry result = results(task).of(reply, parts);
+                task.timer().setResultBytes(parts.length());
+                return result;
             } finally {
                 shared.blockedTaskMonitor().ends(task);
                 parts.close();
@@ -328,13 +350,27 @@ final class Slot implements Runnable {
                 job.id(),
                 number == null ? 0 : number,
                 () -> task.openScope(job.resultLeaseMillis()),
-                reading -> shared.runners().read(client, reading),
+                reading -> task.timer()
+                        .timeFetch(System.nanoTime(), shared.runners().read(client, reading)),
                 new SubtaskManager(task, client, shared.line()),
-                inputs,
+                new TimedInputs(inputs, task.timer()),
                 parts,
                 outputForwarder,
                 blockDetector,
                 shared.answers());
+    }
+
+    /** Counts the time for which a task waits for its inputs. */
+    private record TimedInputs(InputProvider inputs, AttemptTimer timer) implements InputProvider {
+        @Override
+        public CompletableFuture<Reply> open(PieceRequest.OpenInput request) {
+            return timer.timeFetch(System.nanoTime(), inputs.open(request));
+        }
+
+        @Override
+        public void end() {
+            inputs.end();
+        }
     }
 
     private OutputForwarder.Destination reader(LeasedTask task, SpaceClient client, ActiveJob job) {

@@ -55,7 +55,9 @@ final class TaskCommitter {
         SpaceClient client = task.feed().client();
         inFlight.acquireUninterruptibly();
         Optional<Kind> kind = result == null ? Optional.empty() : Kind.of(result.kind);
-        commit.get().whenComplete((done, failure) -> {
+        CompletableFuture<Void> committed = commit.get();
+        task.timer().onCommit(result, committed);
+        committed.whenComplete((done, failure) -> {
             inFlight.release();
             if (failure == null) {
                 kind.ifPresent(counters::ended);

@@ -81,6 +81,10 @@ final class TaskQueue {
         this.runLimit = slots;
     }
 
+    int slots() {
+        return slots;
+    }
+
     /** Returns whether the queue currently accepts tasks. */
     boolean isOpen() {
         return !closed && !suspended && System.nanoTime() - closedUntilNanos >= 0;

@@ -2,6 +2,7 @@ package org.gridspace.worker;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class WorkerCore {
     private final String name;
     private final TaskLeasePolicy leasePolicy;
     private final UsageMeter usageMeter;
+    private final TimingRecorder timings;
     private final JobWatcher.Context sharing;
     private final TaskQueue line;
     private final OverdueTaskMonitor overdueTasks;
@@ -88,6 +90,7 @@ final class WorkerCore {
         this.answers = answers;
         overdueTasks = new OverdueTaskMonitor(line, heartbeat, this::refill);
         usageMeter = new UsageMeter(worker.ledger, line, runners);
+        timings = new TimingRecorder(name, line.slots(), answers);
         sharing = new JobWatcher.Context(
                 new FairShareScheduler(line, worker.ledger, this::refill),
                 new OfferPublisher(name, worker.has, line, runners, counters),
@@ -104,6 +107,7 @@ final class WorkerCore {
                 overdueTasks,
                 new TaskCommitter(name, counters, answers),
                 usageMeter,
+                timings,
                 faults,
                 answers,
                 this::refill)));
@@ -143,6 +147,11 @@ final class WorkerCore {
     /** Returns the worker's statistics, with the given number of sandbox processes. */
     WorkerStats stats(int children) {
         return counters.stats(line.size(), children);
+    }
+
+    /** Implements {@link WorkerNode#phaseTimes}. */
+    Map<String, Duration> phaseTimes() {
+        return timings.phaseTimes();
     }
 
     /**
@@ -240,6 +249,7 @@ final class WorkerCore {
             }
             feeds.values().forEach(feed -> feed.connectIfDue(now));
             feeds.values().forEach(SpaceTaskFeed::beat);
+            timings.beat(now);
             if (usageMeter.isBusy()) {
                 answers.execute(usageMeter::meter);
             }
@@ -251,8 +261,11 @@ final class WorkerCore {
         }
     }
 
-    /** Stops all tasks and returns them to their spaces, within 3 seconds. */
-    void stop() {
+    /** Stops all tasks and returns them to their spaces, within 3 seconds. Idempotent. */
+    synchronized void stop() {
+        if (heartbeat.isShutdown()) {
+            return;
+        }
         faults.journal().close();
         List<CompletableFuture<Void>> released = new ArrayList<>();
         line.close().forEach(task -> released.add(task.release()));
@@ -260,6 +273,7 @@ final class WorkerCore {
         line.leasedTasks().forEach(task -> task.stop(LeasedTask.StopReason.WORKER_ENDS));
         slotThreads.end(SLOTS_END_MILLIS); // waits for the tasks that were just stopped
         heartbeat.shutdownNow();
+        released.add(timings.stop().exceptionally(failure -> null));
         try {
             CompletableFuture.allOf(released.toArray(CompletableFuture[]::new))
                     .get(RELEASE_MILLIS, TimeUnit.MILLISECONDS);

@@ -9,11 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gridspace.child.image.Jdk;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceClients;
 import org.gridspace.common.MachineName;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.disk.UserFolder;
@@ -66,6 +69,7 @@ public final class WorkerNode implements AutoCloseable {
     private final Map<String, String> has;
     private final @Nullable IdleMonitor watch;
     private final WorkerPresence presence;
+    private final Supplier<CompletableFuture<?>> onExit = this::stopAtExit;
     private volatile String suspensionReason = "";
     private String busyReason; // guarded by this, as are all below
     private boolean isPaused;
@@ -198,10 +202,17 @@ public final class WorkerNode implements AutoCloseable {
             });
         }
         core.begin();
+        SpaceClients.addExitAction(onExit);
         if (admission.template().isPresent()) {
             presence.onSpaces(this::listed);
         }
         LOG.log(Level.INFO, "Worker " + id + " started with " + config.slots() + " slots, " + sandbox.describe());
+    }
+
+    /** Returns the tasks and writes their last timings before the exiting JVM closes its connections. */
+    private CompletableFuture<?> stopAtExit() {
+        core.stop();
+        return CompletableFuture.completedFuture(null);
     }
 
     /** Returns the registration attribute that lists the Java versions available to tasks, oldest first. */
@@ -333,6 +344,14 @@ public final class WorkerNode implements AutoCloseable {
         return core.stats(processPool.size());
     }
 
+    /**
+     * Returns the total time that the slots have spent in each phase of the finished attempts: {@code start},
+     * {@code fetch}, {@code run} and {@code upload}. Jobs of the previous release do not count.
+     */
+    public Map<String, Duration> phaseTimes() {
+        return core.phaseTimes();
+    }
+
     private void listed(List<RemoteSpace> spaces) {
         core.serve(spaces, Stream.concat(Stream.of(usual), later.stream()).toList());
     }
@@ -350,6 +369,7 @@ public final class WorkerNode implements AutoCloseable {
             watch.close();
         }
         core.stop();
+        SpaceClients.removeExitAction(onExit);
         presence.close();
         core.close();
         ledgerPersister.close();

@@ -268,8 +268,8 @@ class SpaceTaskFeedTest {
         feed.connectIfDue(System.nanoTime());
         var isOpenAtRefill = new CompletableFuture<Boolean>();
         Runnable refill = () -> isOpenAtRefill.complete(line.isOpen());
-        var slot = new Thread(
-                new Slot(new Slot.Context("w", line, null, null, null, null, null, null, null, null, null, refill)));
+        var slot = new Thread(new Slot(
+                new Slot.Context("w", line, null, null, null, null, null, null, null, null, null, null, refill)));
         slot.start();
         try {
             assertThat(isOpenAtRefill.get()).isFalse();

@@ -20,8 +20,10 @@ import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypeCount;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.grid.Grid;
+import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.StatusEntry;
+import org.gridspace.job.TimingEntry;
 import org.gridspace.testkit.BuiltDistribution;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.tracker.TrackerConfig;
@@ -147,13 +149,17 @@ final class TestGrid implements AutoCloseable {
     }
 
     /**
-     * Returns the number of job entries in the space, except for the status and log entries that are kept for users.
+     * Returns the number of job entries in the space, except for those that are kept for users.
      */
     long jobEntries() throws IOException {
         try {
             return client().census().get(PATIENCE.toSeconds(), TimeUnit.SECONDS).stream()
                     .filter(line -> line.type().className().startsWith("org.gridspace.job."))
-                    .filter(line -> !Set.of(StatusEntry.class.getName(), LogEntry.class.getName())
+                    .filter(line -> !Set.of(
+                                    StatusEntry.class.getName(),
+                                    LogEntry.class.getName(),
+                                    JobDetailsEntry.class.getName(),
+                                    TimingEntry.class.getName())
                             .contains(line.type().className()))
                     .mapToLong(TypeCount::entries)
                     .sum();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.CompiledTemplate;
@@ -123,6 +124,18 @@ public final class SessionView {
     /** Returns the number of visible entries of exactly the given type. */
     public int count(DefinedType type) {
         return store.visible().count(node(type));
+    }
+
+    /** Returns the number of visible entries of a type that this session's party has written. Scans all of the type. */
+    public int countOwn(DefinedType type) {
+        var any = new Template(type.id(), PackedFields.pack(new byte[type.fieldCount()][]));
+        int[] count = {0};
+        store.visible().first(CompiledTemplate.of(node(type), any, store.hash()), id -> {
+            StoredEntry entry = stored(id);
+            count[0] += entry != null && entry.writer() == party() ? 1 : 0;
+            return false;
+        });
+        return count[0];
     }
 
     /** Returns the entry with the given ID, or null if there is none. */

@@ -1,6 +1,7 @@
 package org.gridspace.server.access;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -26,11 +27,16 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 final class Caller {
+    private static final int MAX_LEASED_JOBS = 256;
+
     private final Member member;
     private final Set<Right> rights;
     private final SessionView view;
     private final EntryClassifier classifier;
     private final SpaceAccessControl permits;
+
+    /** The last jobs of which a check has seen a task that this session held. */
+    private final Set<UUID> leasedJobs = new LinkedHashSet<>();
 
     /** Saves a master from computing a hash for each of its requests. */
     private @Nullable UUID lastOwnedJob;
@@ -131,16 +137,35 @@ final class Caller {
         return entry;
     }
 
-    /** Returns the tasks among the given entries. */
+    /** Returns the tasks among entries that the session holds, and remembers their jobs. */
     List<EntryFields> tasksIn(List<StoredEntry> entries) {
         List<EntryFields> tasks = new ArrayList<>(entries.size());
         for (StoredEntry entry : entries) {
             EntryFields fields = fieldsOf(entry);
             if (fields.kind() == EntryKind.TASK) {
                 tasks.add(fields);
+                rememberLease(fields.job());
             }
         }
         return tasks;
+    }
+
+    private void rememberLease(@Nullable UUID job) {
+        if (job != null && leasedJobs.add(job) && leasedJobs.size() > MAX_LEASED_JOBS) {
+            leasedJobs.remove(leasedJobs.iterator().next());
+        }
+    }
+
+    /** Remembers the jobs of the tasks that the session is about to give back by aborting a transaction. */
+    void rememberLeasesOf(long transaction) {
+        tasksIn(view.takenUnder(transaction));
+    }
+
+    /** Returns whether the session holds, or has recently held, a task of the job that an entry names. */
+    boolean hasLeasedFromJobOf(EntryFields entry) {
+        UUID job = entry.job();
+        return job != null
+                && (leasedJobs.contains(job) || tasksIn(view.held()).stream().anyMatch(task -> job.equals(task.job())));
     }
 
     /** Returns the tasks that the session holds of the job that an entry or template names. */

@@ -69,10 +69,10 @@ record EntryFields(ClassifiedType type, byte[] packed) {
         return has(field, other.value(field));
     }
 
-    /** Returns the ID in the field {@code job}, or null if that field does not contain one. */
+    /** Returns the ID in the field {@code job} or {@code ofJob}, or null if that field does not contain one. */
     @Nullable
     UUID job() {
-        ByteBuffer value = value("job");
+        ByteBuffer value = value(kind() == EntryKind.TIMING || kind() == EntryKind.DETAILS ? "ofJob" : "job");
         return value == null || value.remaining() != UUID_BYTES || value.get() != UUID_TAG
                 ? null
                 : new UUID(value.getLong() ^ Long.MIN_VALUE, value.getLong() ^ Long.MIN_VALUE); // sign bits are flipped

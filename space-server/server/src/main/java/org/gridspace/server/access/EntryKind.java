@@ -7,6 +7,7 @@ import org.gridspace.job.CodeEntry;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.GrantedTaskEntry;
 import org.gridspace.job.InputEntry;
+import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobKeyEntry;
 import org.gridspace.job.JobKeyRequestEntry;
@@ -21,6 +22,7 @@ import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.ThanksEntry;
+import org.gridspace.job.TimingEntry;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.task.JobBound;
@@ -54,7 +56,9 @@ enum EntryKind {
     WORKER_MESSAGE(OfferEntry.class, WorkerOfferEntry.class, JobKeyRequestEntry.class, WorkerReportEntry.class),
     KEY(JobKeyEntry.class),
     STATUS(StatusEntry.class),
+    DETAILS(JobDetailsEntry.class),
     LOG(LogEntry.class),
+    TIMING(TimingEntry.class),
     THANKS(ThanksEntry.class),
     /** The remaining entries of the previous release's masters. */
     DESCRIPTION(AnnouncementEntry.class, InputEntry.class);

@@ -3,13 +3,18 @@ package org.gridspace.server.access;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
+import net.jini.core.entry.Entry;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.TimingEntry;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -27,22 +32,33 @@ import org.gridspace.wire.Request;
  * task need only {@link Right#RUN_JOBS}. Confined to the space's thread.
  */
 final class MemberEntryRules implements EntryRules {
+    private static final Map<EntryKind, History> HISTORIES = Map.of(
+            EntryKind.STATUS, new History(StatusEntry::ended, StatusEntry.MAX_PER_SPACE),
+            EntryKind.DETAILS, new History(JobDetailsEntry::new, JobDetailsEntry.MAX_PER_SPACE),
+            EntryKind.LOG, new History(LogEntry::new, LogEntry.MAX_PER_SPACE),
+            EntryKind.TIMING, new History(TimingEntry::new, TimingEntry.MAX_PER_SPACE));
+
     private final Caller caller;
     private final WorkerMessageLimiter limiter;
+    private final TimingLimiter timings;
 
-    MemberEntryRules(Caller caller, WorkerMessageLimiter limiter) {
+    /** Entries that outlive their jobs: the template with which any master may remove them down to a limit. */
+    private record History(Supplier<Entry> template, int limit) {}
+
+    MemberEntryRules(Caller caller, WorkerMessageLimiter limiter, TimingLimiter timings) {
         this.caller = caller;
         this.limiter = limiter;
+        this.timings = timings;
     }
 
     @Override
     public void checkWrites(List<NewEntry> entries) throws AccessRefusedException {
         for (NewEntry entry : entries) {
-            checkWrite(caller.fieldsOf(entry), entry.leaseMillis());
+            checkWrite(caller.fieldsOf(entry), entry);
         }
     }
 
-    private void checkWrite(EntryFields entry, long leaseMillis) throws AccessRefusedException {
+    private void checkWrite(EntryFields entry, NewEntry written) throws AccessRefusedException {
         EntryKind kind = entry.kind();
         if (kind == EntryKind.APPLICATION || kind == EntryKind.SUPERTYPE) {
             caller.require(Right.WRITE);
@@ -50,7 +66,9 @@ final class MemberEntryRules implements EntryRules {
             if (LegacyJobRules.hasOldClass(entry)) {
                 LegacyJobRules.requireWorkerRights(caller);
             }
-            limiter.admit(caller, entry, leaseMillis);
+            limiter.admit(caller, entry, written.leaseMillis());
+        } else if (kind == EntryKind.TIMING && caller.has(Right.RUN_JOBS)) {
+            timings.admit(caller, caller.type(written.typeId()), entry, written.leaseMillis());
         } else if (!isReportOnHeldTask(entry)) {
             if (isReport(entry) && caller.has(Right.RUN_JOBS) && !caller.controlsJobOf(entry)) {
                 // Not logged as a denial, because an honest worker's report can arrive just after its lease has ended.
@@ -110,7 +128,7 @@ final class MemberEntryRules implements EntryRules {
         for (NewEntry written : commit.lastWrites()) {
             EntryFields entry = caller.fieldsOf(written);
             if (!isResult(entry) && entry.kind() != EntryKind.OUTPUT) {
-                checkWrite(entry, written.leaseMillis());
+                checkWrite(entry, written);
                 continue;
             }
             if (unanswered == null) {
@@ -119,7 +137,7 @@ final class MemberEntryRules implements EntryRules {
             if (isResult(entry)) {
                 checkResult(entry, unanswered);
             } else {
-                checkWrite(entry, written.leaseMillis());
+                checkWrite(entry, written);
             }
         }
     }
@@ -279,22 +297,20 @@ final class MemberEntryRules implements EntryRules {
     }
 
     /**
-     * Returns how many of the oldest status or log entries any master may remove, or 0 if the template selects
+     * Returns how many of the oldest entries of past jobs any master may remove, or 0 if the template selects
      * anything else.
      */
     private long excessHistory(Template template, EntryFields fields) throws AccessRefusedException {
-        boolean isStatus = fields.kind() == EntryKind.STATUS;
-        if (!isStatus && fields.kind() != EntryKind.LOG
+        History history = HISTORIES.get(fields.kind());
+        if (history == null
                 || !caller.has(Right.TAKE)
                 || !caller.has(Right.SUBMIT_JOBS)
                 || !template.conditions().isEmpty()) {
             return 0;
         }
-        PackedEntry oldest = EntryClassifier.pack(isStatus ? StatusEntry.ended() : new LogEntry());
+        PackedEntry oldest = EntryClassifier.pack(history.template.get());
         int count = caller.view().count(caller.type(template.typeIdWithoutFlags()));
-        return Arrays.equals(oldest.fields(), template.fields())
-                ? count - (isStatus ? StatusEntry.MAX_PER_SPACE : LogEntry.MAX_PER_SPACE)
-                : 0;
+        return Arrays.equals(oldest.fields(), template.fields()) ? count - history.limit : 0;
     }
 
     @Override
@@ -309,8 +325,10 @@ final class MemberEntryRules implements EntryRules {
         StoredEntry stored = caller.entry(entryId);
         EntryFields entry = caller.fieldsOf(stored);
         EntryKind kind = entry.kind();
-        boolean isWorkerReport =
-                kind == EntryKind.OUTPUT || kind == EntryKind.ATTEMPT || kind == EntryKind.WORKER_MESSAGE;
+        boolean isWorkerReport = kind == EntryKind.OUTPUT
+                || kind == EntryKind.ATTEMPT
+                || kind == EntryKind.WORKER_MESSAGE
+                || kind == EntryKind.TIMING;
         boolean isWriter = stored.writer() == caller.view().party();
         if (cancels && isWriter && (isWorkerReport || kind == EntryKind.THANKS)) {
             return;

@@ -33,11 +33,13 @@ public final class RequestAuthorizer {
         private final WorkerLockLimiter locks = new WorkerLockLimiter();
         private final SpaceAccessControl permits;
         private final WorkerMessageLimiter limiter;
+        private final TimingLimiter timings;
 
         /** @param clock supplies space time in milliseconds */
         public Factory(SpaceAccessControl permits, LongSupplier clock) {
             this.permits = permits;
             this.limiter = new WorkerMessageLimiter(clock);
+            this.timings = new TimingLimiter(clock);
         }
 
         /** Returns an authorizer for a session, which is valid while the member has the given rights. */
@@ -48,7 +50,7 @@ public final class RequestAuthorizer {
             }
             return new RequestAuthorizer(
                     caller,
-                    session.isScoped() ? new TaskEntryRules(caller) : new MemberEntryRules(caller, limiter),
+                    session.isScoped() ? new TaskEntryRules(caller) : new MemberEntryRules(caller, limiter, timings),
                     locks);
         }
     }
@@ -185,6 +187,7 @@ public final class RequestAuthorizer {
             checkQuery(LeaseKind.CONTENTS, read.contents());
         } else if (request instanceof Request.Abort abort) {
             checkTransaction(abort.transaction());
+            caller.rememberLeasesOf(abort.transaction());
         } else if (request instanceof Request.OpenScope open) {
             checkScope(open);
         } else if (request instanceof Request.DefineType define) {

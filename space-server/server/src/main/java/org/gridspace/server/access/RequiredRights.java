@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.gridspace.insight.Question;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.HeapRequest;
@@ -92,6 +93,8 @@ public final class RequiredRights {
     private static Set<Right> requiredFor(Request request) {
         if (request instanceof Request.Register register) {
             return register.kind() == EventKind.WRITTEN ? Set.of(Right.NOTIFY) : EnumSet.of(Right.NOTIFY, Right.READ);
+        } else if (request instanceof Request.Ask ask && ask.question() instanceof Question.Time) {
+            return NONE;
         } else if (request instanceof AccessRequest access) {
             return access.text().isEmpty() ? NONE : Set.of(Right.ADMINISTER);
         }

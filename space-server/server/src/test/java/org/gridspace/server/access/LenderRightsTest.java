@@ -60,7 +60,8 @@ import org.junit.jupiter.api.Test;
 class LenderRightsTest extends JobScenario {
     /**
      * The operations that succeed on an entry with the number of task 0: without a lease, with the lease of task 0, and
-     * in the scoped session of task 0. Tasks and subtasks of other shapes are tested in {@link JobProtectionTest}.
+     * in the scoped session of task 0. Tasks and subtasks of other shapes are tested in {@link JobProtectionTest}, and
+     * timings that name the lender's worker in {@link TimingRightsTest}.
      */
     private static final String ENTRIES = """
             AnnouncementEntry   |                    |                    |
@@ -69,6 +70,7 @@ class LenderRightsTest extends JobScenario {
             ControlEntry        |                    | read               |
             GrantedTaskEntry    |                    |                    |
             InputEntry          |                    |                    |
+            JobDetailsEntry     |                    |                    |
             JobEntry            | read list notify   | read list notify   |
             JobKeyEntry         | read               | read               |
             JobKeyRequestEntry  | write              | write commit       |
@@ -90,6 +92,7 @@ class LenderRightsTest extends JobScenario {
             TaskResultEntry     |                    | commit             |
             ThanksEntry         |                    |                    |
             Tile                |                    |                    | read take batch write
+            TimingEntry         |                    |                    |
             WorkerOfferEntry    | write              | write commit       |
             WorkerReportEntry   | write              | write commit       |
             """;
@@ -124,7 +127,20 @@ class LenderRightsTest extends JobScenario {
     /** Returns an entry that has everything in common with task 0 of a job, and every field that grants access. */
     private static Entry sample(Class<?> entryClass, UUID job) throws ReflectiveOperationException {
         Map<String, Object> values = Map.of(
-                "job", job, "number", 0, "task", 0, "attempt", ATTEMPT, "queue", TaskQueues.OPEN, "workerKey", "key");
+                "job",
+                job,
+                "ofJob",
+                job,
+                "number",
+                0,
+                "task",
+                0,
+                "attempt",
+                ATTEMPT,
+                "queue",
+                TaskQueues.OPEN,
+                "workerKey",
+                "key");
         var entry = (Entry) entryClass.getConstructor().newInstance();
         for (Field field : entryClass.getFields()) {
             if (field.getType().isInstance(values.get(field.getName()))) {
@@ -267,6 +283,7 @@ class LenderRightsTest extends JobScenario {
         denied(n -> new Request.DescribeType(n, tile.typeId()));
         denied(Request.TakeCensus::new);
         denied(n -> new Request.Ask(n, new Question.Figures()));
+        accepted(n -> new Request.Ask(n, new Question.Time()));
         denied(n -> new Request.CutShort(n, true, 1));
         denied(n -> new Request.Write(n, 0, entry));
         denied(n -> new Request.WriteBatch(n, 0, List.of(entry)));

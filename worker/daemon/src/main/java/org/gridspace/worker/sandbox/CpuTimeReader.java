@@ -24,7 +24,8 @@ final class CpuTimeReader {
         this.outermost = outermost;
     }
 
-    private synchronized List<ProcessHandle> processes() {
+    /** Returns the process and its descendants. */
+    synchronized List<ProcessHandle> processes() {
         if (processes.isEmpty()) {
             processes =
                     Stream.concat(Stream.of(outermost), outermost.descendants()).toList();

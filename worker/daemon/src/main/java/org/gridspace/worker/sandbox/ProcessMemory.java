@@ -60,6 +60,20 @@ final class ProcessMemory {
         return kib << 10;
     }
 
+    /** Returns the highest peak of resident memory among the processes, or -1 if there is none to read. */
+    static long peakBytes(List<ProcessHandle> processes) {
+        long kib = -1;
+        for (ProcessHandle each : processes) {
+            try {
+                Path status = Path.of("/proc", Long.toString(each.pid()), "status");
+                kib = Math.max(kib, number(lines(status), "VmHWM:").orElse(-1));
+            } catch (IOException e) {
+                continue; // the process has exited, or there is no /proc
+            }
+        }
+        return kib < 0 ? -1 : kib << 10;
+    }
+
     /** Returns the mapped shared memory: anonymous, System V, POSIX and memory files. */
     long sharedBytes() throws IOException {
         long kib = number(lines(process.resolve("status")), "RssShmem:").orElse(0);

@@ -169,6 +169,11 @@ public final class SandboxProcess implements TaskRunner {
         return cpuTime.nanos();
     }
 
+    @Override
+    public long peakMemoryBytes() {
+        return ProcessMemory.peakBytes(cpuTime.processes());
+    }
+
     /**
      * Returns whether any thread of the process is running or runnable. Slightly more expensive than
      * {@link #processorNanos}.

@@ -36,6 +36,11 @@ public interface TaskRunner extends AutoCloseable {
     /** Returns the CPU time used so far, in nanoseconds. */
     long processorNanos();
 
+    /** Returns the most resident memory that the runner has used so far, in bytes, or -1 if that is unknown. */
+    default long peakMemoryBytes() {
+        return -1;
+    }
+
     /** Returns whether the task is running on a core or waiting for one. */
     boolean isComputing();
 

@@ -80,6 +80,8 @@ public final class SpaceInspector {
             return locks(locks.after());
         } else if (question instanceof Question.Heaps) {
             return heaps();
+        } else if (question instanceof Question.Time) {
+            return new Answer.Time(metadata.nowMillis());
         }
         return figures(metadata);
     }

@@ -1,0 +1,52 @@
+package org.gridspace.client;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.annotation.Internal;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
+
+/**
+ * Converts times of this process's monotonic clock to the clock of one space, so that times from different machines can
+ * be compared. The error is at most a round trip and a millisecond. Thread-safe.
+ */
+@Internal
+public final class SpaceClockEstimate {
+    private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private boolean isKnown; // guarded by this, as are all below
+    private long measuredAtNanos;
+    private long offsetMicros;
+
+    /** Returns whether the space tells its time. It does not while one of its hosts runs the previous release. */
+    public static boolean isAvailable(SpaceClient client) {
+        return client.version() >= Question.Time.SINCE_VERSION;
+    }
+
+    /** Asks the space for its time, unless it has answered in the last ten seconds. */
+    public CompletableFuture<?> update(SpaceClient client) {
+        long sentNanos = System.nanoTime();
+        synchronized (this) {
+            if (isKnown && sentNanos - measuredAtNanos < VALID_NANOS) {
+                return CompletableFuture.completedFuture(null);
+            }
+        }
+        return client.onlooker()
+                .look(new Question.Time(), Answer.Time.class)
+                .thenAccept(time -> measure(sentNanos, time.nowMillis(), System.nanoTime()));
+    }
+
+    /** Changes the estimate only as far as the measurement contradicts it, so that a slow reply does no harm. */
+    synchronized void measure(long sentNanos, long spaceMillis, long receivedNanos) {
+        long lowest = spaceMillis * 1_000 - receivedNanos / 1_000;
+        long highest = (spaceMillis + 1) * 1_000 - sentNanos / 1_000;
+        offsetMicros = isKnown ? Math.max(lowest, Math.min(highest, offsetMicros)) : lowest + (highest - lowest) / 2;
+        measuredAtNanos = receivedNanos;
+        isKnown = true;
+    }
+
+    /** Converts a value of {@link System#nanoTime} to the space's time in microseconds. Requires a successful update. */
+    public synchronized long toMicros(long nanos) {
+        return nanos / 1_000 + offsetMicros;
+    }
+}
