@@ -1,5 +1,8 @@
 package org.gridspace.console.node;
 
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.gridspace.viewer.metrics.Metric;
 import org.gridspace.viewer.metrics.Scrape;
 import org.gridspace.worker.WorkerNode;
@@ -9,13 +12,23 @@ import org.jspecify.annotations.Nullable;
 /** Reports the worker of this process. The counters keep growing when a node restarts its worker. Thread-safe. */
 public final class WorkerMetrics {
     private WorkerStats earlier = new WorkerStats(0, 0, 0, 0, 0, 0, 0);
+    private Map<String, Duration> earlierTimes = Map.of();
     private @Nullable WorkerNode latest;
 
     /** Counts the tasks of a worker that has just started, in addition to those of its stopped predecessors. */
     public synchronized WorkerNode count(WorkerNode started) {
         earlier = totals();
+        earlierTimes = phaseTimes();
         latest = started;
         return started;
+    }
+
+    private Map<String, Duration> phaseTimes() {
+        var times = new HashMap<>(earlierTimes);
+        if (latest != null) {
+            latest.phaseTimes().forEach((phase, time) -> times.merge(phase, time, Duration::plus));
+        }
+        return times;
     }
 
     private WorkerStats totals() {
@@ -49,6 +62,8 @@ public final class WorkerMetrics {
         scrape.set(Metric.TASKS_FINISHED_TOTAL, totals.cancelled(), "cancelled");
         scrape.set(Metric.TASKS_FINISHED_TOTAL, totals.refused(), "refused");
         scrape.set(Metric.TASK_LEASES_LOST_TOTAL, totals.lost());
+        phaseTimes()
+                .forEach((phase, time) -> scrape.set(Metric.TASK_PHASE_SECONDS_TOTAL, time.toMillis() / 1000.0, phase));
         if (isRunning) {
             scrape.set(Metric.WORKER_ACCEPTING, worker.suspensionReason().isEmpty() ? 1 : 0);
             scrape.set(Metric.WORKER_SLOTS, worker.slots());

@@ -32,6 +32,7 @@ public enum Metric {
     SPACE_DISK_SIZE_BYTES("Size of the leader's disk.", "space"),
 
     TASKS_FINISHED_TOTAL("Tasks that the worker of this process has finished.", "outcome"),
+    TASK_PHASE_SECONDS_TOTAL("Time that the worker's slots have spent on finished attempts.", "phase"),
     TASK_LEASES_LOST_TOTAL("Task leases that ended before the worker could store the result."),
     WORKER_ACCEPTING("Whether the worker accepts tasks."),
     WORKER_SLOTS("Tasks that the worker can run at a time."),
