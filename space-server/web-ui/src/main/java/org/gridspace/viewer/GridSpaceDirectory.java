@@ -35,16 +35,11 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     /** A short timeout, so that a page quickly reports a missing space. */
     private static final WaitLimit PAGE_TIMEOUT = WaitLimit.of(Duration.ofSeconds(5));
 
-    /** How long the pollers of all spaces share one list of workers. */
-    private static final long WORKERS_FRESH_NANOS = Duration.ofMillis(500).toNanos();
-
     private final GridDiscovery discovery;
+    private final MemberCache listed;
     private final WaitLimit limit;
     private final boolean isInsecure;
     private volatile @Nullable GridMember announced;
-    private volatile @Nullable WorkerList workers;
-
-    private record WorkerList(List<GridWorker> all, boolean isCurrent, long atNanos) {}
 
     /** Starts searching for trackers on the given network. */
     public GridSpaceDirectory(GridNetwork network) {
@@ -59,6 +54,7 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     private GridSpaceDirectory(GridDiscovery discovery, WaitLimit limit, boolean isInsecure) {
         this.isInsecure = isInsecure;
         this.discovery = discovery;
+        this.listed = new MemberCache(discovery::members);
         this.limit = limit;
     }
 
@@ -87,14 +83,17 @@ public final class GridSpaceDirectory implements SpaceDirectory {
 
     @Override
     public List<SpaceOverview.Host> hosts(String name) {
-        Optional<SpaceAddress> at = discovery.spaces().stream()
+        List<FoundMember> members = listed.members();
+        Optional<SpaceAddress> at = members.stream()
+                .map(FoundMember::info)
+                .filter(info -> info.kind().equals(MemberInfo.SPACE))
+                .flatMap(info -> FoundSpace.of(info, discovery.identity()).stream())
                 .map(FoundSpace::address)
                 .filter(address -> address.name().equals(name))
                 .findFirst();
         if (at.isEmpty()) {
             return List.of();
         }
-        List<FoundMember> members = discovery.members();
         KnownHosts hosts = KnownHosts.among(members);
         Optional<HostPeer> leader =
                 hosts.servingAt(HostPort.text(at.get().host(), at.get().port()));
@@ -138,25 +137,16 @@ public final class GridSpaceDirectory implements SpaceDirectory {
 
     @Override
     public List<GridWorker> workers() {
-        WorkerList last = workers;
-        if (last == null || System.nanoTime() - last.atNanos > WORKERS_FRESH_NANOS) {
-            List<FoundMember> members = discovery.members(); // a tracker that answers lists at least itself
-            List<GridWorker> found = members.stream()
-                    .map(FoundMember::info)
-                    .filter(info -> info.kind().equals(MemberInfo.WORKER))
-                    .map(GridWorker::of)
-                    .toList();
-            boolean isCurrent = !members.isEmpty();
-            last = new WorkerList(isCurrent || last == null ? found : last.all, isCurrent, System.nanoTime());
-            workers = last;
-        }
-        return last.all;
+        return listed.members().stream()
+                .map(FoundMember::info)
+                .filter(info -> info.kind().equals(MemberInfo.WORKER))
+                .map(GridWorker::of)
+                .toList();
     }
 
     @Override
     public boolean isCurrent() {
-        WorkerList last = workers;
-        return last == null || last.isCurrent;
+        return listed.isCurrent();
     }
 
     @Override

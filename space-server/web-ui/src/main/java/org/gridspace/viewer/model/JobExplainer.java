@@ -18,6 +18,13 @@ final class JobExplainer {
     /** The time after which a wait without a known cause needs attention. */
     private static final long UNEXPLAINED_MILLIS = 5_000;
 
+    private static final JobVerdict MASTER_SILENT = new JobVerdict(
+            JobVerdict.MASTER_SILENT,
+            WARN,
+            "The master is silent: it has stopped taking the job's results and reporting on it.",
+            "The counts are those of its last report.",
+            "Check whether the job's program is suspended, short of memory or cut off from the network.");
+
     private final SpaceJobs space;
     private final List<GridWorker> workers;
     private final List<SpaceJobs> grid;
@@ -62,10 +69,14 @@ final class JobExplainer {
             return over(job, status);
         } else if (job.isMasterGone() || !job.isOpen()) {
             return masterGone(job, status);
+        } else if (job.isMasterSilent()) {
+            return MASTER_SILENT;
         } else if (reason == null || spec == null || status.unfinished() == 0) {
             return running(status);
         } else if (!job.isServed() && reason.verdict().needsAttention()) {
             return reason.verdict();
+        } else if (job.running() < 0) {
+            return running(status);
         }
         boolean isStalled = !job.isServed() && (status.ended() == 0 || job.stalledMillis() >= STALLED_MILLIS);
         JobVerdict behind = job.waiting() == 0
@@ -75,11 +86,11 @@ final class JobExplainer {
         if (behind != null) {
             return behind;
         }
-        return isStalled ? unexplained(job, reason) : running(status);
+        return isStalled ? unexplained(job, status, reason) : running(status);
     }
 
     private static JobVerdict unreported(JobFindings job, @Nullable TaskWaitReason reason) {
-        if (job.isServed() || job.stalledMillis() < UNEXPLAINED_MILLIS) {
+        if (job.isServed() || job.running() < 0 || job.stalledMillis() < UNEXPLAINED_MILLIS) {
             return new JobVerdict(
                     JobVerdict.RUNNING, OK, "The job is open, and its master has not reported on it yet.", "", "");
         } else if (reason != null && reason.verdict().needsAttention()) {
@@ -93,14 +104,17 @@ final class JobExplainer {
                 "Check whether the program that submitted the job is still running.");
     }
 
-    private static JobVerdict unexplained(JobFindings job, TaskWaitReason reason) {
+    private static JobVerdict unexplained(JobFindings job, JobStatus status, TaskWaitReason reason) {
         boolean isLong = job.stalledMillis() >= UNEXPLAINED_MILLIS;
         return new JobVerdict(
                 JobVerdict.WAITING,
                 isLong ? WARN : OK,
-                waiting(job) + " for a worker to take " + (job.waiting() == 1 ? "it." : "them."),
-                "No task of the job is running; the grid has " + count(reason.slots(), "slot", "slots") + " for it.",
-                isLong ? "Run “gridspace workers” to see whether the workers are busy, and read their logs." : "");
+                "The job has " + count(status.unfinished(), "unfinished task", "unfinished tasks")
+                        + ", and no worker is running any.",
+                "The grid has " + count(reason.slots(), "slot", "slots") + " for this job.",
+                isLong
+                        ? "Run “gridspace workers”, read the workers' logs, and check that the job's program is not suspended."
+                        : "");
     }
 
     private static JobVerdict running(JobStatus status) {

@@ -16,6 +16,9 @@ final class JobHistory {
     /** The oldest sample that still says something about the present. */
     private static final long MAX_GAP_MILLIS = 15_000;
 
+    /** The most by which a report of progress can seem older than it is. */
+    private static final long REPORT_DELAY_MILLIS = 3_000;
+
     private static final int MAX_SAMPLES = 128;
 
     /** The number of ended tasks at each poll at which it had changed. */
@@ -82,8 +85,11 @@ final class JobHistory {
         boolean isRecent = seenAt - first.atMillis >= MIN_WINDOW_MILLIS && status.ended() > first.ended;
         int ended = isRecent ? status.ended() - first.ended : status.ended();
         long millis = isRecent ? seenAt - first.atMillis : forMillis;
-        return ended == 0 || millis <= 0 || status.unfinished() == 0
-                ? -1
-                : (long) ((double) status.unfinished() * millis / ended);
+        if (ended == 0 || millis <= 0 || status.unfinished() == 0) {
+            return -1;
+        }
+        long left = (long) ((double) status.unfinished() * millis / ended);
+        boolean isOverdue = status.writtenMillis() > 0 && seenAt - status.writtenMillis() - REPORT_DELAY_MILLIS > left;
+        return isOverdue ? -1 : left; // the remaining tasks are slower than the others
     }
 }

@@ -18,6 +18,7 @@ import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskEntry;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +40,14 @@ public final class JobInspector {
     /** The time that a master may take between removing its job's entry and writing its last report. */
     private static final long CLOSING_MILLIS = 3_000;
 
+    /** The time after which a master that neither takes results nor reports counts as silent. */
+    private static final long SILENT_MILLIS = 5_000;
+
     private final ClientNameCache clients;
     private final Map<UUID, JobStatus> statuses = new LinkedHashMap<>();
     private final Map<UUID, JobHistory> histories = new HashMap<>();
     private Map<UUID, JobSpec> specs = Map.of();
+    private Set<UUID> neglected = Set.of();
     private @Nullable UUID spaceId;
     private long lastStatusEntry;
     private long rereadAt;
@@ -94,6 +99,7 @@ public final class JobInspector {
                 Stream.<Class<?>>of(QueuedTaskEntry.class, TaskEntry.class, LaterTaskEntry.class)
                         .filter(type -> !specs.isEmpty() && census.entries(type) > 0)
                         .toList());
+        neglected = neglected(space, census);
         clients.refresh(space); // last, so that it includes the clients that the entries name
         SpaceSessions sessions = clients.sessions(figures.nowMillis());
         return new SpaceJobs(
@@ -134,6 +140,29 @@ public final class JobInspector {
         });
     }
 
+    /** Returns the jobs whose masters neither report nor take their results, as when a master is frozen or cut off. */
+    private Set<UUID> neglected(SpaceClient space, Census census) throws Exception {
+        long before = census.figures.nowMillis() - SILENT_MILLIS;
+        Set<UUID> quiet = new HashSet<>();
+        statuses.forEach((job, status) -> {
+            if (specs.containsKey(job) && status.writtenMillis() < before) {
+                quiet.add(job);
+            }
+        });
+        if (quiet.isEmpty() || census.entries(ResultEntry.class) == 0) {
+            return Set.of();
+        }
+        Set<UUID> found = new HashSet<>();
+        for (RowFields result : RowFields.in(space, RowFields.page(space, ResultEntry.class, 0, Question.MOST_LINES))) {
+            long written = result.row().writtenMillis();
+            UUID job = written > 0 && written < before ? result.job() : null;
+            if (job != null && quiet.contains(job)) {
+                found.add(job);
+            }
+        }
+        return found;
+    }
+
     /** Returns the latest entry of a class for each job, among the entries after the given ID. */
     private static Map<UUID, RowFields> latest(SpaceClient space, Class<?> type, long beyond) throws Exception {
         Map<UUID, RowFields> byJob = new LinkedHashMap<>();
@@ -148,6 +177,7 @@ public final class JobInspector {
 
     private List<JobFindings> findings(TaskLeases leases, SpaceSessions sessions, long spaceNow, long now) {
         Map<UUID, Long> leased = leases.tasksByJob();
+        long unseen = leases.isComplete() ? 0 : -1;
         Set<UUID> served = new HashSet<>();
         for (TaskLeases.Lease lease : leases.all()) {
             SpaceSessions.Process holder = sessions.holder(lease.client());
@@ -159,10 +189,21 @@ public final class JobInspector {
         List<JobFindings> found = new ArrayList<>();
         specs.forEach((job, spec) -> {
             if (!statuses.containsKey(job)) {
-                int running = (int) Math.min(Integer.MAX_VALUE, leased.getOrDefault(job, 0L));
+                int running = (int) Math.min(Integer.MAX_VALUE, leased.getOrDefault(job, unseen));
                 long age = Math.max(0, spaceNow - spec.writtenMillis());
                 found.add(new JobFindings(
-                        job, spec, null, JobSummary.OPEN, -1, -1, -1, running, served.contains(job), age, false));
+                        job,
+                        spec,
+                        null,
+                        JobSummary.OPEN,
+                        -1,
+                        -1,
+                        -1,
+                        running,
+                        served.contains(job),
+                        age,
+                        false,
+                        false));
             }
         });
         statuses.forEach((job, status) -> {
@@ -174,7 +215,7 @@ public final class JobInspector {
             JobHistory history = histories.computeIfAbsent(job, id -> new JobHistory());
             SpaceSessions.Presence master = sessions.of(SpaceSessions.Process.of(status.client()));
             history.record(spaceNow, status, specs.containsKey(job), served.contains(job), master);
-            found.add(unfinished(job, status, history, leased.getOrDefault(job, 0L), served.contains(job), now));
+            found.add(unfinished(job, status, history, leased.getOrDefault(job, unseen), served.contains(job), now));
         });
         return found;
     }
@@ -183,7 +224,7 @@ public final class JobInspector {
         long end = status.endMillis() < 0 ? now : status.endMillis();
         long overMillis = Math.max(0, now - end);
         return new JobFindings(
-                job, null, status, JobSummary.OVER, duration(status, end), overMillis, -1, 0, false, 0, false);
+                job, null, status, JobSummary.OVER, duration(status, end), overMillis, -1, 0, false, 0, false, false);
     }
 
     private JobFindings unfinished(
@@ -203,7 +244,8 @@ public final class JobInspector {
                 isOpen ? (int) Math.min(leased, status.unfinished()) : 0,
                 isServed,
                 history.stalledMillis(),
-                history.isMasterGone());
+                history.isMasterGone(),
+                neglected.contains(job));
     }
 
     private static long duration(JobStatus status, long end) {

@@ -25,6 +25,9 @@ public record JobVerdict(String cause, String level, String says, String evidenc
     /** The program that submitted the job has exited or lost its connection. */
     public static final String MASTER_GONE = "master-gone";
 
+    /** The program that submitted the job is connected, but has stopped taking results. */
+    public static final String MASTER_SILENT = "master-silent";
+
     /** The suitable workers are running the tasks of another owner. */
     public static final String BEHIND_OWNER = "behind-owner";
 

@@ -3,14 +3,14 @@ package org.gridspace.viewer.model;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gridspace.viewer.diagnosis.WaitDiagnosis;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +22,7 @@ final class MonitoredSpace {
     /** The age from which the result of a poll no longer describes the present. */
     private static final long STALE_MILLIS = 5_000;
 
+    private static final long FRESH_MILLIS = 1_000;
     private static final int MAX_ADVISED_OPEN = 40;
     private static final int MAX_ADVISED_ENDED = 10;
 
@@ -29,7 +30,21 @@ final class MonitoredSpace {
     private final JobAdvisor advisor;
     private final SingleFlight polling;
     private final SingleFlight advising;
-    private final Map<UUID, List<JobVerdict>> advice = new ConcurrentHashMap<>();
+    private final Map<UUID, KnownAdvice> advice = new ConcurrentHashMap<>();
+
+    /** The jobs of the last view, without advice, for which {@link #advise} does not update it. */
+    private volatile Map<UUID, JobSummary> unadvised = Map.of();
+
+    /** The advice for a job in the given state. */
+    private record KnownAdvice(List<JobVerdict> all, String state, long atNanos) {
+        long ageMillis() {
+            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - atNanos);
+        }
+
+        boolean appliesTo(JobSummary job) {
+            return state.equals(job.state()) && (!job.isOpen() || ageMillis() < STALE_MILLIS);
+        }
+    }
 
     MonitoredSpace(SpacePoller poller, JobAdvisor advisor, Executor threads) {
         this.poller = poller;
@@ -77,25 +92,27 @@ final class MonitoredSpace {
 
     /** Starts to update the advice for the open jobs and the latest others. */
     CompletableFuture<?> advise(List<JobSummary> jobs) {
+        List<JobSummary> chosen = Stream.concat(
+                        jobs.stream().filter(JobSummary::isOpen).limit(MAX_ADVISED_OPEN),
+                        jobs.stream()
+                                .filter(job -> !job.isOpen())
+                                .sorted(Comparator.comparingLong(JobSummary::endedMillis))
+                                .limit(MAX_ADVISED_ENDED))
+                .toList();
+        Map<UUID, JobSummary> others = new HashMap<>();
+        jobs.forEach(job -> others.put(job.job(), job));
+        advice.keySet().retainAll(others.keySet());
+        chosen.forEach(job -> others.remove(job.job()));
+        unadvised = others;
         boolean isSlow = advising.runningMillis() > STALE_MILLIS;
-        CompletableFuture<?> done = advising.start(() -> {
-            Set<UUID> listed = jobs.stream().map(JobSummary::job).collect(Collectors.toSet());
-            advice.keySet().retainAll(listed);
-            Stream.concat(
-                            jobs.stream().filter(JobSummary::isOpen).limit(MAX_ADVISED_OPEN),
-                            jobs.stream()
-                                    .filter(job -> !job.isOpen())
-                                    .sorted(Comparator.comparingLong(JobSummary::endedMillis))
-                                    .limit(MAX_ADVISED_ENDED))
-                    .forEach(this::update);
-        });
+        CompletableFuture<?> done = advising.start(() -> chosen.forEach(this::update));
         return isSlow ? CompletableFuture.completedFuture(null) : done;
     }
 
     @SuppressWarnings("checkstyle:IllegalCatch") // a job is worth showing without its advice
     private void update(JobSummary job) {
         try {
-            advice.put(job.job(), advisor.advise(job, poller.proxy()));
+            advice.put(job.job(), new KnownAdvice(advisor.advise(job, poller.proxy()), job.state(), System.nanoTime()));
         } catch (Exception e) {
             LOG.log(Level.DEBUG, "Cannot derive advice for the job " + job.job(), e);
         }
@@ -103,15 +120,20 @@ final class MonitoredSpace {
 
     /** Adds the known advice to a job. */
     JobSummary advised(JobSummary job) {
-        return job.withAdvice(advice.getOrDefault(job.job(), List.of()));
+        KnownAdvice known = advice.get(job.job());
+        return known != null && known.appliesTo(job) ? job.withAdvice(known.all) : job;
     }
 
-    /** Adds advice to an ended job that is too old to have been given any. May block. */
-    JobSummary advisedOnRequest(JobSummary job) {
-        if (job.isOpen() || advice.containsKey(job.job()) || state().awayMillis() > 0) {
-            return job;
+    /** Returns a job of the last view with its advice, even if that view has too many jobs to advise all. May block. */
+    JobSummary advisedOnRequest(JobSummary shown) {
+        JobSummary job = unadvised.get(shown.job());
+        if (job == null || state().awayMillis() > 0) {
+            return shown;
         }
-        update(job);
+        KnownAdvice known = advice.get(job.job());
+        if (known == null || known.ageMillis() >= FRESH_MILLIS) {
+            update(job);
+        }
         return advised(job);
     }
 

@@ -13,6 +13,7 @@ public final class SpaceJobs {
     private final String space;
     private final List<JobFindings> jobs;
     private final SpaceSessions sessions;
+    private final boolean hasAllLeases;
     private final Map<SpaceSessions.Process, List<SlotUse>> uses = new HashMap<>();
 
     /** A leased task, which occupies slots of a worker. */
@@ -22,6 +23,7 @@ public final class SpaceJobs {
         this.space = space;
         this.jobs = List.copyOf(jobs);
         this.sessions = sessions;
+        this.hasAllLeases = leases.isComplete();
         Map<UUID, SlotUse> byJob = new HashMap<>();
         for (JobFindings job : jobs) {
             JobSpec spec = job.spec();
@@ -44,6 +46,10 @@ public final class SpaceJobs {
 
     SpaceSessions sessions() {
         return sessions;
+    }
+
+    boolean hasAllLeases() {
+        return hasAllLeases;
     }
 
     /** Returns whether any job is open. */

@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tasks that workers have leased in a space. There are only a few leases per worker slot, so the cost of reading
  * them does not depend on the number of queued tasks. Immutable.
+ *
+ * @param isComplete false if the leases were too scattered to read them all
  */
-record TaskLeases(List<Lease> all) {
+record TaskLeases(List<Lease> all, boolean isComplete) {
     private static final int MAX_PAGES = 64;
 
     /**
@@ -32,10 +34,11 @@ record TaskLeases(List<Lease> all) {
     static TaskLeases read(SpaceClient space, List<Class<?>> classes) throws Exception {
         List<Lease> leases = new ArrayList<>();
         TreeSet<Long> held = classes.isEmpty() ? new TreeSet<>() : held(space);
+        boolean isComplete = true;
         for (Class<?> type : classes) {
-            collect(space, type, held, leases);
+            isComplete &= collect(space, type, held, leases);
         }
-        return new TaskLeases(List.copyOf(leases));
+        return new TaskLeases(List.copyOf(leases), isComplete);
     }
 
     /** Returns the IDs of the entries that transactions hold. */
@@ -56,8 +59,8 @@ record TaskLeases(List<Lease> all) {
         return held;
     }
 
-    /** Starts each page at the next held entry. Tasks are taken in order, so one page usually covers many of them. */
-    private static void collect(SpaceClient space, Class<?> type, TreeSet<Long> held, List<Lease> leases)
+    /** Starts each page at the next held entry. Tasks are taken in order, so one page usually covers many of them. Returns whether all were read. */
+    private static boolean collect(SpaceClient space, Class<?> type, TreeSet<Long> held, List<Lease> leases)
             throws Exception {
         Long next = held.isEmpty() ? null : held.first();
         for (int page = 0; page < MAX_PAGES && next != null; page++) {
@@ -72,6 +75,7 @@ record TaskLeases(List<Lease> all) {
             }
             next = found.end() ? null : held.higher(found.reached());
         }
+        return next == null;
     }
 
     /** Returns the number of leased tasks of each job. A task that a quorum runs several times counts once. */

@@ -42,12 +42,11 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
 
         /** Returns whether the job lets a worker run its tasks. In a secured grid, an owner's key is its name. */
         private boolean admits(GridWorker worker) {
+            if (spec == null || !isForTrustedWorkersOnly()) {
+                return true;
+            }
             String key = Owner.of(worker.attributes().get(Owner.ATTRIBUTE)).key();
-            return spec == null
-                    || !isForTrustedWorkersOnly()
-                    || key.equals(owner)
-                    || key.equals(spec.user)
-                    || spec.trusts(key);
+            return key.equals(owner) || key.equals(spec.user) || spec.trusts(key);
         }
     }
 
@@ -81,7 +80,8 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
         List<GridWorker> current = admitted.stream()
                 .filter(worker -> worker.attributes().containsKey(TaskQueues.ATTRIBUTE))
                 .toList();
-        TaskWaitReason ofCurrent = among(current, wait, running, demand, obstacle);
+        TaskWaitReason ofCurrent =
+                current.size() == admitted.size() ? ofAll : among(current, wait, running, demand, obstacle);
         return ofCurrent.isBad()
                 ? bad(
                         wait + " because the workers run an earlier release than the job's program.",

@@ -103,10 +103,11 @@ final class WorkerRoster {
      * @param isWhole whether these are all spaces of the grid
      */
     synchronized List<WorkerSummary> summaries(List<SpaceJobs> grid, boolean isWhole, long now) {
+        boolean hasAllLeases = isWhole && grid.stream().allMatch(SpaceJobs::hasAllLeases);
         List<WorkerSummary> all = new ArrayList<>();
         known.values().stream()
                 .filter(its -> !its.isGone())
-                .map(its -> present(its.worker, grid, isWhole))
+                .map(its -> present(its.worker, grid, hasAllLeases))
                 .sorted(Comparator.comparing(WorkerSummary::machine).thenComparing(WorkerSummary::address))
                 .forEach(all::add);
         gone().forEach(its -> all.add(gone(its, now)));

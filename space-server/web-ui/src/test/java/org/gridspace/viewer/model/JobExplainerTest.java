@@ -62,6 +62,7 @@ class JobExplainerTest {
                 running,
                 running > 0,
                 stalledMillis,
+                false,
                 false);
     }
 
@@ -73,7 +74,8 @@ class JobExplainerTest {
             }
         }
         var session = new Answer.Client(WORKER_SESSION, "worker 17 elm", "", isWorkerConnected, LONG, 1, 0, 0);
-        return new SpaceJobs(name, List.of(jobs), new TaskLeases(leases), new SpaceSessions(List.of(session), true, 0));
+        return new SpaceJobs(
+                name, List.of(jobs), new TaskLeases(leases, true), new SpaceSessions(List.of(session), true, 0));
     }
 
     /** Returns the first job, while the others run in the same space. */
@@ -116,6 +118,13 @@ class JobExplainerTest {
         assertThat(verdict(job("render", "ada", 0, 1, 0), job("mine", "ken", 0, 1, 0))
                         .cause())
                 .isEqualTo(JobVerdict.RUNNING);
+    }
+
+    @Test
+    void jobWhoseLeasesWereNotRead_isNotCalledStalled() {
+        JobSummary job = first(List.of(worker()), job("render", "ada", 0, -1, LONG));
+        assertThat(job.verdict().cause()).isEqualTo(JobVerdict.RUNNING);
+        assertThat(job.waiting()).isEqualTo(-1);
     }
 
     @Test
@@ -179,7 +188,8 @@ class JobExplainerTest {
 
     private String causeOfEnded(int returned, int failed, int cancelled) {
         var status = new JobStatus("render", "", 1, 2, true, 10, returned, failed, cancelled, 17, 1);
-        return verdict(new JobFindings(UUID.randomUUID(), null, status, JobSummary.OVER, 1, 1, -1, 0, false, 0, false))
+        return verdict(new JobFindings(
+                        UUID.randomUUID(), null, status, JobSummary.OVER, 1, 1, -1, 0, false, 0, false, false))
                 .cause();
     }
 

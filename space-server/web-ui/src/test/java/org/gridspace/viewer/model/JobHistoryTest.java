@@ -44,6 +44,13 @@ class JobHistoryTest {
     }
 
     @Test
+    void leftMillis_thatHasPassedWithoutProgress_isUnknown() {
+        var status = new JobStatus("bills", MASTER, 1, -1, false, 400, 397, 0, 0, 17, now - 20_000);
+        history.record(now, status, true, true, SpaceSessions.Presence.CONNECTED);
+        assertThat(history.leftMillis(status, 30_000)).isEqualTo(-1);
+    }
+
+    @Test
     void leftMillis_followsTheRecentRate() {
         int returned = 0;
         for (int second = 0; second < 200; second++) {

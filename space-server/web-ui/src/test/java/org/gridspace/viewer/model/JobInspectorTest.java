@@ -13,11 +13,14 @@ import java.util.stream.IntStream;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskQueues;
@@ -139,6 +142,22 @@ class JobInspectorTest {
                 .containsExactlyInAnyOrder(
                         tuple("orphan", JobSummary.OPEN, JobVerdict.MASTER_GONE),
                         tuple("alive", JobSummary.OPEN, JobVerdict.NO_WORKER_FITS));
+    }
+
+    @Test
+    void master_thatLeavesItsResultsInTheSpace_isSilent() throws Exception {
+        UUID job = job("frozen", 0);
+        StatusEntry status = status(job, 1, 0);
+        status.client = Onlooker.ownName();
+        write(status);
+        write(ResultEntry.of(job, 0, ResultEntry.Kind.RETURNED));
+        Answer.Figures now = master.onlooker()
+                .look(new Question.Figures(), Answer.Figures.class)
+                .get(30, TimeUnit.SECONDS);
+        var later = new Answer.Figures(now.nowMillis() + 60_000, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, now.types());
+        assertThat(inspector.read(master, later, NOW).unfinished(List.of(worker("full"))))
+                .extracting(line -> line.verdict().cause())
+                .containsExactly(JobVerdict.MASTER_SILENT);
     }
 
     @Test
