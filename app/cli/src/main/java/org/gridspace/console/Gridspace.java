@@ -29,6 +29,7 @@ import org.gridspace.console.command.PeersCommand;
 import org.gridspace.console.command.PolicyCommand;
 import org.gridspace.console.command.ReadCommand;
 import org.gridspace.console.command.ReplicasCommand;
+import org.gridspace.console.command.ReportCommand;
 import org.gridspace.console.command.RunCommand;
 import org.gridspace.console.command.SharesCommand;
 import org.gridspace.console.command.SpaceCommand;
@@ -190,6 +191,7 @@ public final class Gridspace implements Runnable {
         commands.put("workers", WorkersCommand::new);
         commands.put("shares", SharesCommand::new);
         commands.put("logs", LogsCommand::new);
+        commands.put("report", ReportCommand::new);
         commands.put("cancel", CancelCommand::new);
         commands.put("console", ConsoleCommand::new);
         commands.put("why", WhyCommand::new);

@@ -13,6 +13,7 @@ import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.SpellingSuggester;
 import org.gridspace.discovery.FoundSpace;
+import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.viewer.model.GridWorker;
 import org.gridspace.viewer.model.JobAdvisor;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Holds a snapshot of the jobs of a grid, oldest first, and finds a job by name or ID prefix. Immutable. */
 final class JobListing {
     private static final int SHORT_ID_LENGTH = 8;
+    private static final int MAX_ADVISED = 40;
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     private final List<JobSummary> lines;
@@ -37,7 +39,7 @@ final class JobListing {
         return in(grid, space, JobAdvisor.NONE);
     }
 
-    /** Like {@link #in(GridLookup, String)}, but adds advice to the open jobs. */
+    /** Like {@link #in(GridLookup, String)}, but adds advice to the first open jobs of each space. */
     static JobListing in(GridLookup grid, @Nullable String space, JobAdvisor advisor) throws Exception {
         List<GridWorker> workers = grid.workers().stream()
                 .map(worker -> GridWorker.of(worker.info()))
@@ -53,15 +55,21 @@ final class JobListing {
         }
         List<JobSummary> lines = new ArrayList<>();
         for (int i = 0; i < read.size(); i++) {
+            int advised = 0;
             for (JobSummary job : read.get(i).summaries(workers, read)) {
-                lines.add(
-                        job.isOpen()
-                                ? job.withAdvice(
-                                        advisor.advise(job, spaces.get(i).proxy()))
-                                : job);
+                boolean isAdvised = job.isOpen() && advised++ < MAX_ADVISED;
+                lines.add(isAdvised ? withAdvice(job, advisor, spaces.get(i)) : job);
             }
         }
         return new JobListing(lines);
+    }
+
+    private static JobSummary withAdvice(JobSummary job, JobAdvisor advisor, FoundSpace space) {
+        try {
+            return job.withAdvice(advisor.advise(job, space.proxy()));
+        } catch (GridException e) { // a job is worth listing without its advice
+            return job;
+        }
     }
 
     private static SpaceJobs read(FoundSpace space) throws Exception {

@@ -7,9 +7,10 @@ import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
-import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.JobSummary;
 import org.gridspace.viewer.model.JobVerdict;
+import org.gridspace.viewer.model.TimelineAdvisor;
+import org.gridspace.viewer.timeline.JobTimelines;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,7 +72,7 @@ public final class JobsCommand extends BaseCommand {
     /** Reads the grid's jobs. An unreachable grid is not an error if there are background programs to list. */
     private JobListing jobs(List<BackgroundRunRegistry.Run> runs) throws Exception {
         try (GridLookup grid = network.lookup(err())) {
-            return JobListing.in(grid, space, JobAdvisor.NONE);
+            return JobListing.in(grid, space, new TimelineAdvisor(new JobTimelines()));
         } catch (GridUnavailable e) {
             if (runs.isEmpty()) {
                 throw e;

@@ -81,6 +81,9 @@ class JobsIT {
             }
             assertThat(gridspace("cancel", "talks").out().get(0)).endsWith("talks had already finished");
             assertThat(job("jobs", "--all").path("cancelled").asInt()).isEqualTo(3);
+            Path report = folder.resolve("talks.html");
+            assertThat(gridspace("report", "talks", report.toString()).out()).endsWith("wrote " + report);
+            assertThat(report).content().contains("<h1>talks</h1>", "number 0 is here", "<svg");
             Launched unknown = gridspace("cancel", "talsk");
             assertThat(unknown.process().exitValue()).isEqualTo(1);
             assertThat(unknown.err()).containsExactly("gridspace cancel: job 'talsk' not found; did you mean 'talks'?");

@@ -22,6 +22,7 @@ import org.gridspace.viewer.model.OwnerUsageSummary;
 import org.gridspace.viewer.model.SpaceEditor;
 import org.gridspace.viewer.model.SpaceOverview;
 import org.gridspace.viewer.model.SpacePoller;
+import org.gridspace.viewer.timeline.JobTimelines;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the routes under {@code /api}, which {@code openapi.json} describes. Called on threads that may block. */
@@ -33,9 +34,9 @@ final class ConsoleApi {
     private final GridApi grid;
     private final SavedFilterCache filters = new SavedFilterCache();
 
-    ConsoleApi(LiveViewPublisher publisher) {
+    ConsoleApi(LiveViewPublisher publisher, JobTimelines timelines) {
         this.publisher = publisher;
-        this.grid = new GridApi(publisher.grid());
+        this.grid = new GridApi(publisher.grid(), new JobTimelineApi(timelines));
     }
 
     GridApi grid() {
@@ -46,7 +47,8 @@ final class ConsoleApi {
     CompletableFuture<?> get(List<String> path, Map<String, List<String>> query, @Nullable BrowserLogin who)
             throws IOException {
         if (GridApi.handles(path)) {
-            return done(grid.get(path, query, who));
+            Object answer = grid.get(path, query, who);
+            return answer instanceof CompletableFuture<?> later ? later : done(answer);
         } else if (path.equals(List.of("spaces"))) {
             return done(Map.of("spaces", publisher.names(), "commandOptions", publisher.commandOptions()));
         } else if (path.equals(List.of("shares"))) {

@@ -14,8 +14,9 @@ import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.viewer.metrics.GridMetrics;
 import org.gridspace.viewer.model.GridMonitor;
-import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.SpaceDirectory;
+import org.gridspace.viewer.model.TimelineAdvisor;
+import org.gridspace.viewer.timeline.JobTimelines;
 import org.jspecify.annotations.Nullable;
 
 /** The web server of the console, which serves pages, a JSON API under {@code /api}, and metrics. Thread-safe. */
@@ -67,9 +68,10 @@ public final class ConsoleServer implements AutoCloseable {
         URI uri = listener.uri();
         var workers = new ScheduledThreadPoolExecutor(WORKERS, new DefaultThreadFactory("gridspace-console-ask", true));
         workers.setRemoveOnCancelPolicy(true);
-        var publisher =
-                new LiveViewPublisher(spaceDirectory, new GridMonitor(spaceDirectory, JobAdvisor.NONE), workers);
-        var api = new ConsoleApi(publisher);
+        var timelines = new JobTimelines();
+        var publisher = new LiveViewPublisher(
+                spaceDirectory, new GridMonitor(spaceDirectory, new TimelineAdvisor(timelines)), workers);
+        var api = new ConsoleApi(publisher, timelines);
         var resources = new StaticResources();
         var authenticator = new ConsoleAuthenticator(
                 uri, names(GridNetwork.advertised(host), uri.getPort()), keys, Clock.systemUTC());

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.gridspace.client.RemoteSpace;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.server.access.Right;
@@ -33,9 +32,11 @@ final class GridApi {
     private static final long JOBS_KEPT_MILLIS = 3_600_000;
 
     private final GridMonitor monitor;
+    private final JobTimelineApi timelines;
 
-    GridApi(GridMonitor monitor) {
+    GridApi(GridMonitor monitor, JobTimelineApi timelines) {
         this.monitor = monitor;
+        this.timelines = timelines;
     }
 
     static boolean handles(List<String> path) {
@@ -46,7 +47,7 @@ final class GridApi {
         return path.size() == 3 && path.get(0).equals("jobs") && path.get(2).equals("cancel");
     }
 
-    /** Handles a GET request. */
+    /** Handles a GET request. The result may be a future. */
     Object get(List<String> path, Map<String, List<String>> query, @Nullable BrowserLogin who) throws IOException {
         if (path.size() > 1 && !path.get(0).equals("jobs")) {
             throw ConsoleApi.notFound();
@@ -67,13 +68,9 @@ final class GridApi {
             };
         }
         JobSummary job = monitor.withAdvice(job(view, path.get(1)));
-        return path.size() == 2 ? job : below(job, reachable(view, job).proxy(), path.subList(2, path.size()), query);
-    }
-
-    /** Handles a route below that of a job, for a user who may read the job. */
-    @SuppressWarnings("UnusedVariable")
-    private Object below(JobSummary job, RemoteSpace space, List<String> rest, Map<String, List<String>> query) {
-        throw ConsoleApi.notFound();
+        return path.size() == 2
+                ? job
+                : timelines.get(job, reachable(view, job).proxy(), path.subList(2, path.size()), query);
     }
 
     private static Object grid(GridOverview view) {

@@ -40,6 +40,7 @@ import org.gridspace.viewer.model.JobSummary;
 import org.gridspace.viewer.model.JobVerdict;
 import org.gridspace.viewer.model.SpaceDirectory;
 import org.gridspace.viewer.model.SpaceOverview;
+import org.gridspace.viewer.timeline.JobTimelines;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,7 +149,7 @@ class GridApiTest {
     @Test
     void guest_seesAndCancelsOnlyWhatItsRightsAllow() throws Exception {
         try (var monitor = new GridMonitor(new ServedSpace(space), JobAdvisor.NONE, PATIENCE)) {
-            var api = new GridApi(monitor);
+            var api = new GridApi(monitor, new JobTimelineApi(new JobTimelines()));
             assertThat(api.visibleTo(guest(Role.USER)).jobs()).hasSize(1);
             assertThat(api.cancel(job.toString(), guest(Role.USER)))
                     .failsWithin(PATIENCE)
@@ -212,7 +213,9 @@ class GridApiTest {
                     .until(monitor::view, seen -> !seen.jobs().isEmpty());
             assertThat(view.jobs()).extracting(JobSummary::name).containsExactly("render");
             assertThat(view.problems()).anyMatch(problem -> problem.space().equals("attic"));
-            assertThat(new GridApi(monitor).visibleTo(guest(Role.USER)).problems())
+            assertThat(new GridApi(monitor, new JobTimelineApi(new JobTimelines()))
+                            .visibleTo(guest(Role.USER))
+                            .problems())
                     .anyMatch(problem -> problem.says().contains("attic"));
             assertThat(directory.attempts).hasValue(1);
         }
