@@ -1,76 +1,158 @@
 <script lang="ts">
-  import { get, post } from './lib/api';
+  import { get, NO_CONSOLE, ofJob, post } from './lib/api';
   import { findWith } from './lib/commands.svelte';
+  import { type Grid, type Job, type JobList, originOf, presentWorkers, slotsInUse } from './lib/grid';
   import { isForPage } from './lib/keys';
   import { Live } from './lib/live.svelte';
-  import { address, go, KEY, place } from './lib/place.svelte';
+  import { address, adjust, go, KEY, place } from './lib/place.svelte';
+  import { Poll } from './lib/poll.svelte';
   import { choose, paint, theme } from './lib/theme';
   import { short, time } from './lib/words';
   import Entries from './pages/Entries.svelte';
+  import GridPage from './pages/GridPage.svelte';
+  import JobPage from './pages/JobPage.svelte';
+  import Jobs from './pages/Jobs.svelte';
   import Overview from './pages/Overview.svelte';
   import Waits from './pages/Waits.svelte';
+  import Workers from './pages/Workers.svelte';
   import Away from './parts/Away.svelte';
   import Finder from './parts/Finder.svelte';
   import Icon from './parts/Icon.svelte';
 
-  const live: Live = new Live();
-  const NAMES_EVERY: number = 10_000;
-  const NAMES_SOON: number = 2000;
-  let known: string[] = $state.raw([]);
+  interface Page {
+    name: string;
+    icon: string;
+    href: string;
+    isCurrent: boolean;
+    count: string;
+    hot: boolean;
+  }
+
+  /** Whether the key in the URL, if any, has been exchanged for a login, which reading may require. */
+  let ready: boolean = $state(false);
   let unlocked: boolean = $state(false);
-  let problem: string = $state('');
+  let keyProblem: string = $state('');
   let finding: boolean = $state(false);
+  let lastSpace: string = $state('');
   let here = $derived(place());
+  let onGrid: boolean = $derived(here.space === '');
+  let onJobs: boolean = $derived(here.page === 'jobs');
+
+  const live: Live = new Live();
+  const names: Poll<{ spaces: string[]; commandOptions: string }> = new Poll(
+    () => (ready ? '/api/spaces' : null),
+    (): number => (names.value?.spaces.length ? 10_000 : 2000),
+  );
+  const grid: Poll<Grid> = new Poll(
+    () => (ready && onGrid ? '/api/grid' : null),
+    () => (onJobs ? 5000 : 1000),
+  );
+  const jobs: Poll<JobList> = new Poll(() => (ready && onJobs && !here.detail ? '/api/jobs' : null));
+  const job: Poll<Job> = new Poll(() => (ready && onJobs && here.detail ? ofJob(here.detail) : null));
+  /** The source of the current page, if that page is about the whole grid. */
+  let poll = $derived(onJobs ? (here.detail ? job : jobs) : grid);
+
+  let known: string[] = $derived(names.value?.spaces ?? []);
+  /** The space to which the links of the navigation lead. */
+  let space: string = $derived(
+    here.space || job.value?.space || (known.includes(lastSpace) ? lastSpace : (known[0] ?? '')),
+  );
   /** Includes the selected space even if no tracker currently knows it. */
-  let spaces = $derived(here.space === '' || known.includes(here.space) ? known : [here.space, ...known]);
-  let trouble = $derived(live.trouble);
-  let figures = $derived(live.frame?.figures);
-  let worst = $derived(trouble ? 'bad' : (live.frame?.alerts[0]?.level ?? 'ok'));
-  let pages = $derived([
-    { to: '', icon: 'home', name: 'Overview', count: '', hot: false },
-    { to: 'entries', icon: 'entries', name: 'Entries', count: figures ? short(figures.entries) : '', hot: false },
-    {
-      to: 'waits',
-      icon: 'waits',
-      name: 'Waits',
-      count: figures ? short(figures.hopeless || figures.waits) : '',
-      hot: (figures?.hopeless ?? 0) > 0,
-    },
-  ]);
-  let title = $derived(pages.find((page) => page.to === here.page)?.name ?? 'Overview');
+  let spaces = $derived(space === '' || known.includes(space) ? known : [space, ...known]);
+  let trouble: string = $derived(onGrid ? gridTrouble() : spaceTrouble());
+  let updatedAt: number = $derived(onGrid ? poll.at : live.at);
+  let dataFrom: number = $derived.by((): number => {
+    if (onGrid) {
+      return poll.value && poll.problem ? poll.at : 0;
+    }
+    return live.frame?.last ? live.at - live.frame.awayMillis : 0;
+  });
+  let worst = $derived(onGrid ? 'off' : trouble ? 'bad' : (live.frame?.alerts[0]?.level ?? 'ok'));
+  let gridPages: Page[] = $derived.by((): Page[] => {
+    const now: Grid | null = grid.value;
+    return [
+      page('Grid', 'grid', '', '', now?.problems.length || undefined, true),
+      page(
+        'Jobs',
+        'jobs',
+        '',
+        'jobs',
+        now?.spaces.reduce((sum, each) => sum + each.openJobs, 0),
+      ),
+      page('Workers', 'workers', '', 'workers', now ? presentWorkers(now).length : undefined),
+    ];
+  });
+  let spacePages: Page[] = $derived.by((): Page[] => {
+    const figures = live.frame?.figures;
+    return space === ''
+      ? []
+      : [
+          page('Overview', 'home', space, ''),
+          page('Entries', 'entries', space, 'entries', figures?.entries),
+          page('Waits', 'waits', space, 'waits', figures?.hopeless || figures?.waits, Boolean(figures?.hopeless)),
+        ];
+  });
+  let pages: Page[] = $derived([...gridPages, ...spacePages]);
+  let title: string = $derived(pages.find((each) => each.isCurrent)?.name ?? (onGrid ? 'Grid' : 'Overview'));
+
+  function page(name: string, icon: string, of: string, to: string, count?: number, hot: boolean = false): Page {
+    const isCurrent: boolean = here.space === of && (here.page === 'job' ? 'jobs' : here.page) === to;
+    return { name, icon, href: address(of, to), isCurrent, count: count === undefined ? '' : short(count), hot };
+  }
+
+  function gridTrouble(): string {
+    if (poll.problem?.passes) {
+      return poll.problem.message;
+    }
+    return job.value?.verdict.cause === 'space-unreachable' ? `The space ${job.value.space} is not responding.` : '';
+  }
+
+  function spaceTrouble(): string {
+    const says = {
+      console: NO_CONSOLE,
+      space: `The space ${space} is not responding (for ${time(live.behind)}).`,
+      unknown: `No tracker knows a space called ${space}.`,
+    };
+    return live.trouble ? says[live.trouble] : '';
+  }
 
   paint(theme());
-  void begin();
-  async function begin(): Promise<void> {
+  void logIn();
+  async function logIn(): Promise<void> {
     const key: string | undefined = KEY.exec(location.hash)?.[1];
     if (key) {
-      history.replaceState(null, '', location.pathname); // remove the key from the URL
+      history.replaceState(null, '', location.hash.replace(KEY, '#')); // remove the key from the URL
       await post('/api/unlock', { key }).catch((e: unknown): void => {
-        problem = String((e as Error).message);
+        keyProblem = (e as Error).message;
       });
     }
+    ready = true;
     unlocked = (await get<{ unlocked: boolean }>('/api/me').catch(() => ({ unlocked: false }))).unlocked;
-    await look();
   }
 
-  async function look(): Promise<void> {
-    try {
-      const found = await get<{ spaces: string[]; commandOptions: string }>('/api/spaces');
-      known = found.spaces;
-      findWith(found.commandOptions);
-      if (place().space === '' && known[0] !== undefined) {
-        go(known[0]);
-      }
-      problem = '';
-    } catch (e) {
-      problem = (e as Error).message;
+  function navigated(): void {
+    keyProblem = '';
+    if (KEY.test(location.hash)) {
+      void logIn();
     }
-    setTimeout((): void => void look(), known.length === 0 ? NAMES_SOON : NAMES_EVERY);
   }
 
-  $effect((): void => live.watch(here.space));
+  $effect((): void => live.watch(ready ? here.space : ''));
+  $effect((): void => findWith(names.value?.commandOptions ?? ''));
   $effect((): void => {
-    document.title = here.space === '' ? 'Gridspace' : `${title} · ${here.space} · Gridspace`;
+    if (here.space !== '') {
+      lastSpace = here.space;
+    }
+  });
+  $effect((): void => {
+    const all: Job[] = here.page === 'job' && grid.isCurrent ? (grid.value?.jobs ?? []) : [];
+    const newest: Job | undefined = all.filter((each) => each.state === 'open').at(-1) ?? all[0];
+    if (newest) {
+      adjust({ page: 'jobs', detail: newest.job });
+    }
+  });
+  $effect((): void => {
+    document.title = [job.value?.name, title, here.space, 'Gridspace'].filter(Boolean).join(' · ');
   });
 
   function flip(): void {
@@ -85,35 +167,42 @@
   }
 </script>
 
-<svelte:window onkeydown={key} />
+{#snippet links(to: Page[])}
+  {#each to as each (each.name)}
+    <a class="nav" href={each.href} aria-current={each.isCurrent ? 'page' : undefined}>
+      <Icon name={each.icon} />{each.name}
+      {#if each.count}<span class="count" class:hot={each.hot}>{each.count}</span>{/if}
+    </a>
+  {/each}
+{/snippet}
+
+<svelte:window onkeydown={key} onhashchange={navigated} />
 
 <div class="app">
   <nav class="side" aria-label="Pages">
-    <a class="brand" href={address(here.space)}>
+    <a class="brand" href={address('')}>
       <svg viewBox="0 0 20 20" aria-hidden="true">
         <path d="M10 1.5 17.5 6v8L10 18.5 2.5 14V6z" />
         <circle cx="10" cy="10" r="2.6" />
       </svg>
       Gridspace
     </a>
-    <label class="pick">
-      <i class="dot {worst}"></i>
-      <span class="sr">Space</span>
-      <select value={here.space} onchange={(event) => go(event.currentTarget.value, here.page)}>
-        {#each spaces as space (space)}<option value={space}>{space}</option>{/each}
-      </select>
-    </label>
-    {#each pages as page (page.to)}
-      <a class="nav" href={address(here.space, page.to)} aria-current={here.page === page.to ? 'page' : undefined}>
-        <Icon name={page.icon} />{page.name}
-        {#if page.count}<span class="count" class:hot={page.hot}>{page.count}</span>{/if}
-      </a>
-    {/each}
+    {@render links(gridPages)}
+    {#if space !== ''}
+      <label class="group" for="space">Space</label>
+      <div class="pick">
+        <i class="dot {worst}"></i>
+        <select id="space" value={space} onchange={(event) => go(event.currentTarget.value, onGrid ? '' : here.page)}>
+          {#each spaces as name (name)}<option value={name}>{name}</option>{/each}
+        </select>
+      </div>
+      {@render links(spacePages)}
+    {/if}
     <div class="foot">
       <span class="row" role="status">
         {#if trouble}
-          <i class="dot bad"></i> {live.at ? `${time(live.behind)} behind` : 'No connection'}
-        {:else if live.at}
+          <i class="dot bad"></i> {onGrid ? 'Not live' : live.at ? `${time(live.behind)} behind` : 'No connection'}
+        {:else if updatedAt}
           <i class="dot"></i> Live
         {:else}
           <i class="dot off"></i> Connecting
@@ -126,41 +215,58 @@
   </nav>
   <div class="main">
     <header class="top">
-      <h1>{title}</h1>
+      {#if job.value}
+        <h1 class="cut"><a class="dim" href={address('', 'jobs')}>Jobs /</a> <bdi>{job.value.name}</bdi></h1>
+        <span class="about faint cut wide">{originOf(job.value)}</span>
+      {:else}
+        <h1>{title}</h1>
+        <span class="about faint cut">
+          {grid.value && here.page === 'workers' ? slotsInUse(grid.value) : here.space}
+        </span>
+      {/if}
       <span class="grow"></span>
-      <button class="ask" onclick={() => (finding = true)} aria-label="Find a class, entry or page">
-        <Icon name="find" /><span class="grow words">Find a class or entry</span><kbd>/</kbd>
+      <button class="ask" onclick={() => (finding = true)} aria-label="Find a job, class, entry or page">
+        <Icon name="find" /><span class="grow words">Find a {onGrid ? 'job or worker' : 'class or entry'}</span>
+        <kbd>/</kbd>
       </button>
       <button class="icon" onclick={flip} aria-label="Switch theme"><Icon name="theme" /></button>
     </header>
-    {#if trouble && here.space !== ''}<Away {live} {trouble} space={here.space} />{/if}
-    <main class:stale={trouble !== null}>
-      {#if here.space === '' && problem}
-        <p class="hint" role="alert">{problem}</p>
-      {:else if here.space === ''}
-        <p class="hint">
-          No space has been found yet. Start one with <code class="mono">./gridspace space render</code> and it will appear
-          here.
-        </p>
-      {:else if here.page === 'entries'}
-        {#key here.space}<Entries space={here.space} frame={live.frame} {unlocked} away={trouble !== null} />{/key}
-      {:else if here.page === 'waits'}
-        {#key here.space}<Waits space={here.space} frame={live.frame} {unlocked} />{/key}
+    {#if keyProblem}<p class="refused" role="alert">{keyProblem}</p>{/if}
+    {#if trouble}<Away says={trouble} {dataFrom} />{/if}
+    <main class:stale={trouble !== ''}>
+      {#if !ready}
+        <p class="hint">Loading …</p>
+      {:else if here.page === 'entries' && !onGrid}
+        {#key space}<Entries {space} frame={live.frame} {unlocked} away={trouble !== ''} />{/key}
+      {:else if here.page === 'waits' && !onGrid}
+        {#key space}<Waits {space} frame={live.frame} {unlocked} />{/key}
+      {:else if !onGrid}
+        {#key space}<Overview {space} frame={live.frame} current={live.isCurrent} {unlocked} />{/key}
+      {:else if job.value}
+        {#key job.value.job}<JobPage job={job.value} current={job.isCurrent} {unlocked} />{/key}
+      {:else if jobs.value}
+        <Jobs list={jobs.value} />
+      {:else if poll.problem && !poll.problem.passes}
+        <p class="hint" role="alert">{poll.problem.message}</p>
+      {:else if onJobs || !grid.value}
+        <p class="hint">{trouble ? '' : 'Loading …'}</p>
+      {:else if here.page === 'job'}
+        <p class="hint">No job has started yet. This page opens the first job that a program submits.</p>
+      {:else if here.page === 'workers'}
+        <Workers grid={grid.value} />
       {:else}
-        {#key here.space}<Overview space={here.space} frame={live.frame} {unlocked} />{/key}
+        <GridPage grid={grid.value} current={grid.isCurrent} />
       {/if}
     </main>
   </div>
   <nav class="tabs" aria-label="Page tabs">
-    {#each pages as page (page.to)}
-      <a href={address(here.space, page.to)} aria-current={here.page === page.to ? 'page' : undefined}>
-        <Icon name={page.icon} />{page.name}
-      </a>
+    {#each pages as each (each.name)}
+      <a href={each.href} aria-current={each.isCurrent ? 'page' : undefined}><Icon name={each.icon} />{each.name}</a>
     {/each}
   </nav>
 </div>
 {#if finding}
-  <Finder space={here.space} frame={live.frame} close={() => (finding = false)} />
+  <Finder {space} frame={live.frame} grid={grid.value} {pages} close={() => (finding = false)} />
 {/if}
 
 <style>
@@ -197,11 +303,17 @@
     fill: var(--accent);
     stroke: none;
   }
+  .group {
+    margin: 16px 8px 4px;
+    color: var(--faint);
+    font-size: 11.5px;
+    font-weight: 500;
+  }
   .pick {
     display: flex;
     align-items: center;
     gap: 8px;
-    margin-bottom: 10px;
+    margin-bottom: 4px;
     padding: 3px 9px;
     border: 1px solid var(--line);
     border-radius: 7px;
@@ -276,8 +388,16 @@
     padding: 0 20px;
     border-bottom: 1px solid var(--line);
   }
+  .about {
+    flex-shrink: 4;
+  }
+  .refused {
+    padding: 10px 20px;
+    background: var(--warn-bg);
+  }
   .ask {
     display: flex;
+    flex: none;
     align-items: center;
     gap: 8px;
     width: 260px;
@@ -298,6 +418,7 @@
   }
   .icon {
     display: grid;
+    flex: none;
     place-items: center;
     width: 30px;
     height: 30px;

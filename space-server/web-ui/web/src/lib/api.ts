@@ -1,5 +1,7 @@
 const UNAVAILABLE: number = 503;
 
+export const NO_CONSOLE: string = 'The console is not responding. It may have been stopped.';
+
 /** A failed API request, with a message for the user. */
 export class Problem extends Error {
   /** Whether the failure is transient, so that a retry may succeed. */
@@ -12,9 +14,11 @@ export class Problem extends Error {
 }
 
 async function answer<T>(response: Response): Promise<T> {
-  const body: unknown = await response.json().catch((): null => null);
-  if (!response.ok) {
-    const problem: unknown = (body as { problem?: unknown } | null)?.problem;
+  const body: unknown = await response.json().catch((): undefined => undefined);
+  if (response.ok && body === undefined) {
+    throw new Problem(NO_CONSOLE, true); // the connection broke during the response
+  } else if (!response.ok) {
+    const problem: unknown = (body as { problem?: unknown } | null | undefined)?.problem;
     throw new Problem(
       typeof problem === 'string' ? problem : `The console returned HTTP status ${response.status}.`,
       response.status === UNAVAILABLE,
@@ -31,7 +35,7 @@ async function ask<T>(path: string, init: RequestInit): Promise<T> {
     if (e instanceof DOMException && e.name === 'AbortError') {
       throw e;
     }
-    throw new Problem('The console is not responding. It may have been stopped.', true);
+    throw new Problem(NO_CONSOLE, true);
   }
   return answer<T>(response);
 }
@@ -52,4 +56,8 @@ export function post<T>(path: string, body: unknown, signal?: AbortSignal): Prom
 
 export function of(space: string, rest: string): string {
   return `/api/spaces/${encodeURIComponent(space)}${rest}`;
+}
+
+export function ofJob(job: string, rest: string = ''): string {
+  return `/api/jobs/${encodeURIComponent(job)}${rest}`;
 }

@@ -16,9 +16,13 @@ export interface ClassRow {
   bytes: number;
   held: number;
   isAll: boolean;
+  isInternal: boolean;
 }
 
-/** Returns the rows of the class list. A class with several versions is followed by a row for each version. */
+/**
+ * Returns the rows of the class list: the user's classes, all classes, and the grid's internal classes. A class with
+ * several versions is followed by a row for each version.
+ */
 export function rowsOf(frame: Overview | null): ClassRow[] {
   const classes: ClassFigures[] = frame?.classes ?? [];
   const names: string[] = [...new Set(classes.map((each) => each.className))];
@@ -27,7 +31,8 @@ export function rowsOf(frame: Overview | null): ClassRow[] {
     const whole: ClassRow = sum(className, versions);
     return versions.length === 1 ? [whole] : [whole, ...versions.map(version)];
   });
-  return [...rows, { ...sum(ANY, classes), name: 'All classes', isAll: true }];
+  const all: ClassRow = { ...sum(ANY, classes), name: 'All classes', isAll: true, isInternal: false };
+  return [...rows.filter((row) => !row.isInternal), all, ...rows.filter((row) => row.isInternal)];
 }
 
 function sum(className: string, of: ClassFigures[]): ClassRow {
@@ -42,6 +47,7 @@ function sum(className: string, of: ClassFigures[]): ClassRow {
     bytes: add((each) => each.bytes),
     held: add((each) => each.held),
     isAll: false,
+    isInternal: of.some((each) => each.internal),
   };
 }
 

@@ -1,9 +1,9 @@
+import { LATE } from './poll.svelte';
 import type { Overview } from './types';
 
 /** The reason why updates have stopped: the console or the space is not responding, or the space is unknown. */
 export type Trouble = 'console' | 'space' | 'unknown';
 
-const LATE: number = 8000;
 const UNKNOWN: number = 1008;
 
 /** Receives one frame per second from the console. Disconnects while the page is hidden and reconnects when it is shown. */
@@ -38,6 +38,11 @@ export class Live {
   /** The age of the displayed data in milliseconds. */
   get behind(): number {
     return Math.max(0, this.#now - this.at) + (this.frame?.awayMillis ?? 0);
+  }
+
+  /** Whether the frame describes the present. It does not just after the page was hidden for a while. */
+  get isCurrent(): boolean {
+    return this.trouble === null && this.behind <= LATE;
   }
 
   watch(space: string): void {

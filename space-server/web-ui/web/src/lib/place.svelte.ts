@@ -1,8 +1,12 @@
-/** The current route: #/SPACE/page/detail?entry=17. It may contain class names, IDs and filter names, but never field values. */
+/**
+ * The current route: #/SPACE/page/detail?entry=17, or #page/detail for a page about the whole grid, so that no space
+ * name is reserved. It may contain class names, IDs and filter names, but never field values.
+ */
 export interface Place {
+  /** Empty on the pages about the whole grid. */
   space: string;
   page: string;
-  /** A class name or the number of a blocked request. */
+  /** A class name, the number of a blocked request, or a job ID. */
   detail: string;
   /** The type ID if only one version of a class is selected. */
   type: number;
@@ -14,16 +18,21 @@ export interface Place {
 
 export type Aside = Partial<Pick<Place, 'type' | 'entry' | 'filter'>>;
 
-/** Matches the fragment of a login link, which contains a key rather than a route. */
-export const KEY: RegExp = /^#k=([0-9a-f]+)$/;
+/** Matches the fragment of a login link, which contains a key and optionally a route: #k=KEY&jobs. */
+export const KEY: RegExp = /^#k=([0-9a-f]+)(?:&|$)/;
+
+/** The pages about the whole grid. "job" forwards to the newest job. */
+const GRID_PAGES: string[] = ['jobs', 'job', 'workers'];
 
 function read(): Place {
-  const [path = '', rest = ''] = KEY.test(location.hash) ? [] : location.hash.replace(/^#\/?/, '').split('?');
-  const [space = '', page = '', detail = '']: string[] = path.split('/').map(decode);
+  const [path = '', rest = ''] = location.hash.replace(KEY, '').replace(/^#/, '').split('?');
+  const parts: string[] = path.replace(/^\//, '').split('/').map(decode);
+  const hasSpace: boolean = path.startsWith('/') || !GRID_PAGES.includes(parts[0] ?? '');
+  const [space = '', page = '', detail = '']: string[] = hasSpace ? parts : ['', ...parts];
   const aside: URLSearchParams = new URLSearchParams(rest);
   const isNumber: boolean = detail.startsWith('#'); // an entry ID without a class
   return {
-    space,
+    space: GRID_PAGES.includes(page) ? '' : space,
     page,
     detail: isNumber ? '' : detail,
     type: Number(aside.get('type')) || 0,
@@ -50,7 +59,8 @@ export function place(): Place {
 }
 
 export function address(space: string, page: string = '', detail: string | number = '', aside: Aside = {}): string {
-  const parts: string[] = [space, page, String(detail)].map(encodeURIComponent);
+  const isGridPage: boolean = GRID_PAGES.includes(page);
+  const parts: string[] = [...(isGridPage ? [] : [space]), page, String(detail)].map(encodeURIComponent);
   while (parts.length > 1 && parts[parts.length - 1] === '') {
     parts.pop();
   }
@@ -59,7 +69,13 @@ export function address(space: string, page: string = '', detail: string | numbe
       .filter(([, value]) => Boolean(value))
       .map(([name, value]): [string, string] => [name, String(value)]),
   ).toString();
-  return `#/${parts.join('/')}${rest && `?${rest}`}`;
+  return `#${isGridPage ? '' : '/'}${parts.join('/')}${rest && `?${rest}`}`;
+}
+
+/** Returns the address of the page that an alert refers to, such as "waits/17". */
+export function addressOfAlert(space: string, to: string): string {
+  const [page = '', detail = ''] = to.split('/');
+  return address(space, page, detail);
 }
 
 export function go(space: string, page: string = '', detail: string | number = ''): void {

@@ -12,6 +12,19 @@ export function theme(): string {
   return kept() ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
 }
 
+/** Returns the value of a color variable in the current theme, for drawing on a canvas. */
+export function color(name: string): string {
+  return getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
+}
+
+/** Calls a function when a canvas must be redrawn because the font has loaded or the theme has changed. */
+export function onRestyle(redraw: () => void): () => void {
+  const observer: MutationObserver = new MutationObserver(redraw);
+  observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
+  void document.fonts.ready.then(redraw);
+  return (): void => observer.disconnect();
+}
+
 export function paint(name: string): void {
   document.documentElement.dataset['theme'] = name;
 }

@@ -41,6 +41,8 @@ export interface ClassFigures {
   taken: number;
   /** The fields that distinguish this version from other versions of the class. */
   version: string;
+  /** Whether the grid itself uses this class, for tasks, results and so on. */
+  internal: boolean;
 }
 
 /** A client that holds an entry or transaction. */

@@ -53,6 +53,20 @@ export function time(millis: number): string {
   return days < 730 ? `${days} days` : `${count(Math.floor(days / 365))} years`;
 }
 
+/** Formats a measured duration, which may be a fraction of a millisecond: 0.03 ms, 31 ms, 2.4 s, 4 min 11 s. */
+export function duration(millis: number): string {
+  if (millis >= 59_500) {
+    return time(millis + 500);
+  }
+  const [amount, unit]: [number, string] = millis >= 999.5 ? [millis / 1000, 's'] : [millis, 'ms'];
+  return `${amount < 9.95 ? Number(amount.toPrecision(2)) : Math.round(amount)} ${unit}`;
+}
+
+/** Formats a number with its noun: 1 task, 1,200 tasks. */
+export function counted(n: number, noun: string): string {
+  return `${count(n)} ${noun}${n === 1 ? '' : 's'}`;
+}
+
 const moments: Intl.DateTimeFormat = new Intl.DateTimeFormat('en-GB', {
   month: 'short',
   day: 'numeric',

@@ -2,17 +2,26 @@
   import { get, of } from '../lib/api';
   import { rowsOf } from '../lib/classes';
   import { command } from '../lib/commands.svelte';
-  import { address } from '../lib/place.svelte';
+  import { address, addressOfAlert } from '../lib/place.svelte';
   import type { Overview, Point } from '../lib/types';
-  import { bytes, count, rate, time } from '../lib/words';
+  import { bytes, count, counted, rate, time } from '../lib/words';
+  import Alert from '../parts/Alert.svelte';
   import Chart from '../parts/Chart.svelte';
   import Previews from '../parts/Previews.svelte';
   import Shares from '../parts/Shares.svelte';
   import Transactions from '../parts/Transactions.svelte';
 
-  let { space, frame, unlocked }: { space: string; frame: Overview | null; unlocked: boolean } = $props();
+  interface Props {
+    space: string;
+    frame: Overview | null;
+    /** Whether the frame describes the present, so that its alerts or their absence may be shown. */
+    current: boolean;
+    unlocked: boolean;
+  }
+  let { space, frame, current, unlocked }: Props = $props();
 
   const HOUR: number = 3_600_000;
+  const MOST_CLASSES: number = 6;
   let points: Point[] = $state.raw([]);
 
   void remember();
@@ -40,6 +49,8 @@
 
   let figures = $derived(frame?.figures);
   let classes = $derived(rowsOf(frame).filter((row) => !row.isAll && row.version === ''));
+  let own = $derived(classes.filter((row) => !row.isInternal));
+  let internal = $derived(classes.filter((row) => row.isInternal));
   let grown = $derived.by((): number => {
     const then: Point | undefined = points.find((point) => point.at >= (frame?.now ?? 0) - 60_000);
     return then && figures ? figures.entries - then.entries : 0;
@@ -50,16 +61,9 @@
   {#if !frame || !figures}
     <p class="hint">Loading {space} …</p>
   {:else}
-    {#if !frame.awayMillis}<section class="card" aria-label="Alerts">
+    {#if current}<section class="card" aria-label="Alerts">
         {#each frame.alerts as alert, i (i)}
-          <div class="alert">
-            <i class="dot {alert.level}"></i>
-            <p class="grow"><b>{alert.says}</b> <span class="dim">{alert.more}</span></p>
-            {#if alert.to}
-              {@const [page = '', detail = ''] = alert.to.split('/')}
-              <a class="link" href={address(space, page, detail)}>See why</a>
-            {/if}
-          </div>
+          <Alert {alert} link={alert.to && addressOfAlert(space, alert.to)} />
         {:else}
           <div class="alert">
             <i class="dot"></i>
@@ -124,7 +128,7 @@
         <table>
           <thead class="sr"><tr><th>Class</th><th>Entries</th><th>Size</th></tr></thead>
           <tbody>
-            {#each classes.slice(0, 7) as each (each.key)}
+            {#each own.slice(0, MOST_CLASSES) as each (each.key)}
               <tr>
                 <td class="cut">
                   <a href={address(space, 'entries', each.className)} title={each.className}><b>{each.name}</b></a>
@@ -134,12 +138,23 @@
               </tr>
             {:else}
               <tr>
-                <td class="dim">
-                  No entries yet. <code class="mono">{command('write', space, 'Message text=string:hello')}</code> writes
-                  one.
+                <td class="dim" colspan="3">
+                  No entries of your own classes yet. <code class="mono">
+                    {command('write', space, 'Message text=string:hello')}
+                  </code> writes one.
                 </td>
               </tr>
             {/each}
+            {#if own.length > MOST_CLASSES}
+              <tr><td class="dim" colspan="3">and {count(own.length - MOST_CLASSES)} more</td></tr>
+            {/if}
+            {#if internal[0]}
+              <tr class="internal dim">
+                <td><a href={address(space, 'entries', internal[0].className)}>Internal to the grid</a></td>
+                <td class="right num">{count(internal.reduce((sum, row) => sum + row.entries, 0))}</td>
+                <td class="right num wide">{bytes(internal.reduce((sum, row) => sum + row.bytes, 0))}</td>
+              </tr>
+            {/if}
           </tbody>
         </table>
       </section>
@@ -157,7 +172,7 @@
                 <td class="cut" title={each.name}><b>{each.name || 'Objects of a job'}</b></td>
                 <td class="dim wide">{each.as}</td>
                 <td class="right num">{each.waits > 0 ? `${count(each.waits)} waiting` : ''}</td>
-                <td class="right num">{count(each.objects)} {each.objects === 1 ? 'object' : 'objects'}</td>
+                <td class="right num">{counted(each.objects, 'object')}</td>
                 <td class="right num dim wide">{bytes(each.bytes)}</td>
               </tr>
             {/each}
@@ -194,46 +209,6 @@
 </div>
 
 <style>
-  .alert {
-    display: flex;
-    align-items: baseline;
-    gap: 11px;
-    padding: 11px 14px;
-  }
-  .alert + .alert {
-    border-top: 1px solid var(--line);
-  }
-  b {
-    font-weight: 600;
-  }
-  .four {
-    display: grid;
-    grid-template-columns: repeat(4, minmax(0, 1fr));
-    gap: 14px;
-  }
-  .two {
-    display: grid;
-    grid-template-columns: minmax(0, 1.45fr) minmax(0, 1fr);
-    gap: 14px;
-  }
-  .figure {
-    display: grid;
-    padding: 12px 14px 10px;
-  }
-  .figure h2 {
-    color: var(--dim);
-    font-weight: 400;
-    font-size: 13px;
-  }
-  .figure b {
-    font-size: 22px;
-    letter-spacing: -0.025em;
-    font-variant-numeric: tabular-nums;
-  }
-  .figure span {
-    color: var(--faint);
-    font-size: 11.5px;
-  }
   .hosts {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(190px, 1fr));
@@ -255,14 +230,5 @@
   .host.gone {
     border-color: var(--bad);
     border-style: dashed;
-  }
-  @media (max-width: 1000px) {
-    .four {
-      grid-template-columns: 1fr 1fr;
-      gap: 10px;
-    }
-    .two {
-      grid-template-columns: minmax(0, 1fr);
-    }
   }
 </style>

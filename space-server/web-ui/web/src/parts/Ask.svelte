@@ -5,12 +5,14 @@
   interface Props {
     title: string;
     action: string;
+    /** The label of the button that closes the dialog without acting. */
+    dismiss?: string;
     danger?: boolean;
     act: () => Promise<void>;
     close: () => void;
     children?: Snippet;
   }
-  let { title, action, danger = false, act, close, children }: Props = $props();
+  let { title, action, dismiss = 'Cancel', danger = false, act, close, children }: Props = $props();
   let problem: string = $state('');
   let busy: boolean = $state(false);
 
@@ -39,7 +41,7 @@
     {@render children?.()}
     {#if problem}<p class="bad" role="alert">{problem}</p>{/if}
     <div class="row end">
-      <button type="button" class="btn quiet" onclick={close}>Cancel</button>
+      <button type="button" class="btn quiet" onclick={close}>{dismiss}</button>
       <button class="btn" class:danger disabled={busy}>{action}</button>
     </div>
   </form>
@@ -66,6 +68,7 @@
   }
   h2 {
     font-size: 15px;
+    overflow-wrap: anywhere;
   }
   .bad {
     color: var(--bad);

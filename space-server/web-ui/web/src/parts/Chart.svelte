@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import uPlot from 'uplot';
   import 'uplot/dist/uPlot.min.css';
+  import { color as css, onRestyle } from '../lib/theme';
   import type { Point } from '../lib/types';
   import { short } from '../lib/words';
 
@@ -18,10 +19,6 @@
     { name: 'taken', color: 'c2' },
     { name: 'read', color: 'c3' },
   ];
-
-  function css(name: string): string {
-    return getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
-  }
 
   function clock(seconds: number): string {
     return clocks.format(new Date(seconds * 1000));
@@ -81,12 +78,10 @@
       made.setSize({ width: into.clientWidth, height: HEIGHT }),
     );
     size.observe(into);
-    const look: MutationObserver = new MutationObserver((): void => made.redraw(false, true));
-    look.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
-    void document.fonts.ready.then((): void => made.redraw(false, true));
+    const stopRestyling: () => void = onRestyle((): void => made.redraw(false, true));
     return (): void => {
       size.disconnect();
-      look.disconnect();
+      stopRestyling();
       made.destroy();
       plot = null;
     };
@@ -98,33 +93,12 @@
 </script>
 
 <div class="legend">
-  {#each series as each (each.name)}<span class={each.color}>{each.name}</span>{/each}
+  {#each series as each (each.name)}<span style:--color="var(--{each.color})">{each.name}</span>{/each}
 </div>
 <div bind:this={holder} role="img" aria-label="Operations per second, last hour" data-points={points.length}></div>
 
 <style>
   .legend {
-    display: flex;
-    gap: 12px;
     padding: 0 14px 6px;
-    color: var(--dim);
-    font-size: 11.5px;
-  }
-  .legend span::before {
-    display: inline-block;
-    width: 9px;
-    height: 9px;
-    margin-right: 5px;
-    border-radius: 2px;
-    content: '';
-  }
-  .c1::before {
-    background: var(--c1);
-  }
-  .c2::before {
-    background: var(--c2);
-  }
-  .c3::before {
-    background: var(--c3);
   }
 </style>

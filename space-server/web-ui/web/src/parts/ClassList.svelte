@@ -14,7 +14,8 @@
 </script>
 
 <section class="classes" aria-label="Classes">
-  {#each rows as row (row.key)}
+  {#each rows as row, at (row.key)}
+    {#if row.isInternal && !rows[at - 1]?.isInternal}<h2>Internal to the grid</h2>{/if}
     <a
       class="class"
       class:version={row.version !== ''}
@@ -40,6 +41,14 @@
   .classes {
     overflow: auto;
     border-right: 1px solid var(--line);
+  }
+  h2 {
+    margin-top: 8px;
+    padding: 12px 16px 4px;
+    border-top: 1px solid var(--line);
+    color: var(--faint);
+    font-size: 11.5px;
+    font-weight: 500;
   }
   .class {
     display: grid;
@@ -89,6 +98,14 @@
       overflow: auto hidden;
       border-right: 0;
       border-bottom: 1px solid var(--line);
+    }
+    h2 {
+      flex: none;
+      align-self: center;
+      margin: 0;
+      padding: 0 4px 0 12px;
+      border-top: 0;
+      border-left: 1px solid var(--line);
     }
     .class,
     .class.version {

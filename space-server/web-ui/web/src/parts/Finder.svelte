@@ -1,11 +1,19 @@
 <script lang="ts">
   import { closedByEscape } from '../lib/keys';
   import { rowsOf } from '../lib/classes';
+  import type { Grid } from '../lib/grid';
   import { address } from '../lib/place.svelte';
   import type { Overview } from '../lib/types';
   import { short } from '../lib/words';
 
-  let { space, frame, close }: { space: string; frame: Overview | null; close: () => void } = $props();
+  interface Props {
+    space: string;
+    frame: Overview | null;
+    grid: Grid | null;
+    pages: { name: string; href: string }[];
+    close: () => void;
+  }
+  let { space, frame, grid, pages, close }: Props = $props();
 
   interface Hit {
     name: string;
@@ -13,6 +21,7 @@
     to: string;
   }
 
+  let prompt: string = $derived(grid ? 'Job, worker, space or page' : 'Class name, entry number or page');
   let text: string = $state('');
   let at: number = $state(0);
   let hits: Hit[] = $derived(find(text.trim()));
@@ -22,7 +31,7 @@
   function find(wanted: string): Hit[] {
     const found: Hit[] = [];
     const number: string | undefined = /^#?(\d{1,18})$/.exec(wanted)?.[1];
-    if (number) {
+    if (number && space !== '') {
       found.push({ name: `Entry #${number}`, what: 'by its number', to: address(space, 'entries', `#${number}`) });
     }
     const small: string = wanted.toLowerCase();
@@ -35,16 +44,13 @@
         });
       }
     }
-    for (const [name, page] of [
-      ['Overview', ''],
-      ['Entries', 'entries'],
-      ['Waits', 'waits'],
-    ] as const) {
-      if (name.toLowerCase().includes(small)) {
-        found.push({ name, what: 'page', to: address(space, page) });
-      }
-    }
-    return found.slice(0, 12);
+    const others: Hit[] = [
+      ...pages.map((page): Hit => ({ name: page.name, what: 'page', to: page.href })),
+      ...(grid?.jobs ?? []).map((job): Hit => ({ name: job.name, what: 'job', to: address('', 'jobs', job.job) })),
+      ...(grid?.spaces ?? []).map(({ name }): Hit => ({ name, what: 'space', to: address(name) })),
+      ...(grid?.workers ?? []).map((each): Hit => ({ name: each.machine, what: 'worker', to: address('', 'workers') })),
+    ];
+    return [...found, ...others.filter((hit) => hit.name.toLowerCase().includes(small))].slice(0, 12);
   }
 
   function key(event: KeyboardEvent): void {
@@ -78,13 +84,13 @@
       aria-expanded="true"
       aria-controls="hits"
       aria-activedescendant={hits.length ? `hit-${at}` : undefined}
-      aria-label="Class name, entry number or page"
-      placeholder="Class name, entry number or page"
+      aria-label={prompt}
+      placeholder={prompt}
     />
     <div id="hits" role="listbox" aria-label="Results">
       {#each hits as hit, i (i)}
         <a id="hit-{i}" role="option" aria-selected={i === at} href={hit.to} onclick={close}>
-          {hit.name}<small>{hit.what}</small>
+          <span class="cut">{hit.name}</span><small>{hit.what}</small>
         </a>
       {/each}
     </div>

@@ -1,17 +1,9 @@
 package org.gridspace.viewer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import net.jini.core.entry.Entry;
@@ -39,13 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
-import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /**
@@ -53,10 +41,6 @@ import org.openqa.selenium.support.ui.WebDriverWait;
  * content.
  */
 class BrowserIT {
-    private static final Path BROWSER = Path.of("/usr/bin/chromium");
-    private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
-    private static final Dimension DESK = new Dimension(1280, 800);
-    private static final Dimension PHONE = new Dimension(500, 800);
     private static final List<SpaceOverview.Host> HOSTS = List.of(
             new SpaceOverview.Host("pike", "10.0.0.2:1", "leads", 0, 0, 0),
             new SpaceOverview.Host("carp", "10.0.0.3:1", "follows", 900, 2_000_000_000L, 100_000_000_000L),
@@ -65,6 +49,7 @@ class BrowserIT {
     private static SpaceServer space;
     private static SpaceClient shop;
     private static ConsoleServer console;
+    private static Browser chromium;
     private static ChromeDriver browser;
 
     /** An entry class that is unknown to the console. */
@@ -99,7 +84,8 @@ class BrowserIT {
 
     @BeforeAll
     static void start() throws Exception {
-        assumeTrue(Files.isExecutable(BROWSER) && Files.isExecutable(DRIVER), "needs chromium and chromium-driver");
+        chromium = Browser.start();
+        browser = chromium.driver();
         space = SpaceServer.start(
                 new SpaceServerConfig("shop", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         shop = SpaceClient.connect(space.address());
@@ -117,7 +103,6 @@ class BrowserIT {
         shop.take(new Order("hedy", "paid", null), Long.MAX_VALUE);
         shop.read(new Invoice("2027"), Long.MAX_VALUE);
         console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space, HOSTS, List.of()), Identity.ANONYMOUS);
-        browser = browser();
     }
 
     private static void write(Entry entry) throws Exception {
@@ -133,33 +118,10 @@ class BrowserIT {
                 .get(30, TimeUnit.SECONDS);
     }
 
-    private static ChromeDriver browser() {
-        var options = new ChromeOptions();
-        options.setBinary(BROWSER.toString());
-        options.addArguments(
-                "--headless=new",
-                "--disable-gpu",
-                "--disable-quic",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--disable-dev-shm-usage");
-        if (System.getProperty("user.name").equals("root")) {
-            options.addArguments("--no-sandbox");
-        }
-        var service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(DRIVER.toFile())
-                .usingAnyFreePort()
-                .withSilent(true)
-                .build();
-        return new ChromeDriver(service, options);
-    }
-
     @AfterAll
     static void end() {
-        if (browser != null) {
-            browser.quit();
+        if (chromium != null) {
+            chromium.close();
         }
         if (console != null) {
             console.close();
@@ -170,24 +132,15 @@ class BrowserIT {
 
     @BeforeEach
     void atTheDesk() {
-        browser.manage().window().setSize(DESK);
+        browser.manage().window().setSize(Browser.DESK);
     }
 
     private static void open(String place) {
-        browser.get(console.uri() + "/?" + UUID.randomUUID() + "#/shop/" + place); // a new URL forces a reload
+        chromium.open(console.uri() + "/#/shop/" + place);
     }
 
-    /** Waits until an element with the text is displayed, and returns the first one. */
     private static WebElement await(String selector, String text) {
-        return new WebDriverWait(browser, Duration.ofSeconds(60), Duration.ofMillis(100))
-                .ignoring(StaleElementReferenceException.class)
-                .withMessage(() -> selector + " with “" + text + "”; there is: "
-                        + browser.findElement(By.tagName("body")).getText())
-                .until(page -> page.findElements(By.cssSelector(selector)).stream()
-                        .filter(element ->
-                                element.isDisplayed() && element.getText().contains(text))
-                        .findFirst()
-                        .orElse(null));
+        return chromium.await(selector, text);
     }
 
     @ParameterizedTest
@@ -214,6 +167,17 @@ class BrowserIT {
         await(".alert", "No Order has the state “shiped”.");
         assertThat(browser.findElements(By.cssSelector(".alert")).get(0).getText())
                 .contains("tench");
+    }
+
+    @Test
+    void firstPage_showsTheProblemsOfASpace_andLeadsToTheirCause() {
+        chromium.open(console.uri() + "/");
+        await(".verdict h2", "tench");
+        await(".alert", "No Order has the state “shiped”.")
+                .findElement(By.tagName("a"))
+                .click();
+        await("main h2", "No Order has the state “shiped”.");
+        await(".nav[aria-current]", "Waits");
     }
 
     @Test
@@ -312,7 +276,7 @@ class BrowserIT {
         var packer = new RemoteSpace(space.address());
         packer.take(new Order("lise", null, null), transaction, 0);
         packer.write(new Order("lise", "sent", 1), transaction, Long.MAX_VALUE);
-        browser.get(console.unlockedUri().toString());
+        chromium.open(console.unlockedUri() + "&/shop");
         WebElement card =
                 await("[aria-label='Transactions that hold entries'] > div", "taken 1 entry, written 1 entry");
         assertThat(card.getText()).contains("process " + ProcessHandle.current().pid(), "connected");
@@ -339,7 +303,7 @@ class BrowserIT {
             first.close();
             await("[role=alert]", "The space gone is not responding");
             await("main.stale .line", "ada");
-            assertThat(violations()).isEmpty();
+            assertThat(chromium.violations()).isEmpty();
             var same = new SpaceServerConfig("gone", "127.0.0.1", port, id, ConnectionLimits.standard());
             try (SpaceServer second = SpaceServer.start(same)) {
                 await("main:not(.stale)", "The space is empty.");
@@ -368,10 +332,10 @@ class BrowserIT {
     @Test
     void key_unlocksAndGoesFromTheAddress() throws Exception {
         write(new Order("gone", "gone", 0));
-        browser.get(console.unlockedUri().toString());
+        chromium.open(console.unlockedUri().toString());
         await(".foot", "Editing enabled");
-        await("h2", "Entries by class");
-        assertThat(browser.getCurrentUrl()).doesNotContain("k=").endsWith("#/shop");
+        await("h1", "Grid");
+        assertThat(browser.getCurrentUrl()).doesNotContain("k=");
         open("entries/" + Order.class.getName().replace("$", "%24"));
         await("button", "Newest").click();
         await(".line", "gone").click();
@@ -390,34 +354,17 @@ class BrowserIT {
             await(
                     "main",
                     place.startsWith("waits") ? "What was checked" : place.isEmpty() ? "Entries by class" : "ada");
-            assertThat(violations()).as(place + " " + theme).isEmpty();
+            assertThat(chromium.violations()).as(place + " " + theme).isEmpty();
         }
     }
 
     @Test
     void phone_hasItsPagesBelow() throws Exception {
-        browser.manage().window().setSize(PHONE);
+        browser.manage().window().setSize(Browser.PHONE);
         open("");
         await(".tabs a", "Entries").click();
         await(".line", "ada");
-        long wider = (Long) browser.executeScript(
-                "return document.documentElement.scrollWidth - document.documentElement.clientWidth");
-        assertThat(wider).isZero();
-        assertThat(violations()).isEmpty();
-    }
-
-    /** Returns the accessibility violations that axe-core finds. */
-    private static List<String> violations() throws IOException {
-        try (InputStream axe = BrowserIT.class.getResourceAsStream("/axe.min.js")) {
-            browser.executeScript(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
-        }
-        Object found = browser.executeAsyncScript(
-                "const done = arguments[0]; axe.run().then(r => done(r.violations.flatMap(v => v.nodes.map(n => "
-                        + "({rule: v.id, place: n.target.join(' '), why: n.failureSummary})))))");
-        var texts = new ArrayList<String>();
-        for (Object each : (List<?>) found) {
-            texts.add(String.valueOf((Map<?, ?>) each));
-        }
-        return texts;
+        assertThat(chromium.overflowPixels()).isZero();
+        assertThat(chromium.violations()).isEmpty();
     }
 }

@@ -1,0 +1,152 @@
+<script lang="ts">
+  import { type Grid, type Statement, presentWorkers, slotsInUse, total } from '../lib/grid';
+  import { address, addressOfAlert } from '../lib/place.svelte';
+  import { count, counted, time } from '../lib/words';
+  import Alert from '../parts/Alert.svelte';
+  import Headline from '../parts/Headline.svelte';
+  import JobTable from '../parts/JobTable.svelte';
+  import Slots from '../parts/Slots.svelte';
+
+  /** The first page. If the data is not current, the page makes no statement about the grid. */
+  let { grid, current }: { grid: Grid; current: boolean } = $props();
+
+  const MOST_PROBLEMS: number = 8;
+  const MOST_JOBS: number = 10;
+  const MOST_WORKERS: number = 48;
+  let problems = $derived(current ? grid.problems : []);
+  let hiddenJobs: number = $derived(Math.max(0, grid.jobs.length - MOST_JOBS) + grid.moreJobs);
+  let verdict: Statement = $derived.by((): Statement => {
+    if (!current) {
+      return { level: '', says: 'The current state of the grid is unknown.' };
+    } else if (problems[0]) {
+      return { ...problems[0], evidence: problems[0].more };
+    } else if (grid.spaces.length === 0) {
+      const evidence: string = 'Start one with “gridspace space render”, and it will appear here.';
+      return { level: '', says: 'No space has been found yet.', evidence };
+    }
+    const waiting = grid.jobs.find((job) => job.state === 'open' && job.verdict.cause !== 'running');
+    if (waiting) {
+      return { level: '', says: `The job “${waiting.name}” is waiting.`, evidence: waiting.verdict.says };
+    }
+    const open: number = total(grid.spaces, (space) => space.openJobs);
+    const jobs: string = open === 0 ? 'no job is' : `${counted(open, 'job')} ${open === 1 ? 'is' : 'are'}`;
+    const parts: string = `${counted(presentWorkers(grid).length, 'worker')} and ${counted(grid.spaces.length, 'space')}`;
+    return { level: 'ok', says: `All is well: ${jobs} in progress.`, evidence: `The grid has ${parts}.` };
+  });
+
+  function linkOf(problem: Grid['problems'][number] | undefined): string {
+    return problem?.to || problem?.space ? addressOfAlert(problem.space, problem.to) : '';
+  }
+</script>
+
+<div class="page">
+  <Headline {verdict} link={linkOf(problems[0])}>
+    {#each problems.slice(1, MOST_PROBLEMS) as alert, at (at)}<Alert {alert} link={linkOf(alert)} />{/each}
+    {#if problems.length > MOST_PROBLEMS}
+      <details>
+        <summary class="link">{counted(problems.length - MOST_PROBLEMS, 'more problem')}</summary>
+        {#each problems.slice(MOST_PROBLEMS) as alert, at (at)}<Alert {alert} link={linkOf(alert)} />{/each}
+      </details>
+    {/if}
+  </Headline>
+  <section class="card">
+    <header>
+      <h2 class="grow">Jobs</h2>
+      <a class="link" href={address('', 'jobs')}>{hiddenJobs > 0 ? `${count(hiddenJobs)} more` : 'All jobs'}</a>
+    </header>
+    <JobTable jobs={grid.jobs.slice(0, MOST_JOBS)} />
+    {#if grid.jobs.length === 0}
+      <p class="empty">No jobs yet. A job appears here when a program submits its first task.</p>
+    {/if}
+  </section>
+  <div class="two">
+    <section class="card">
+      <header>
+        <h2>Workers</h2>
+        <span class="faint grow">{slotsInUse(grid)}</span>
+        <a class="link" href={address('', 'workers')}>
+          {grid.workers.length > MOST_WORKERS ? `${count(grid.workers.length - MOST_WORKERS)} more` : 'All workers'}
+        </a>
+      </header>
+      {#if grid.workers.length === 0}
+        <p class="empty">No workers yet. <code class="mono">gridspace worker</code> starts one.</p>
+      {:else}
+        <div class="cells">
+          {#each grid.workers.slice(0, MOST_WORKERS) as worker, at (at)}
+            <a class="worker" class:gone={worker.state === 'gone'} href={address('', 'workers')} title={worker.says}>
+              <span class="row">
+                <b class="grow cut">{worker.machine}</b>
+                <small class="num">
+                  {worker.state === 'working' && worker.busy > 0 ? `${worker.busy} of ${worker.slots}` : worker.state}
+                </small>
+              </span>
+              <Slots {worker} />
+            </a>
+          {/each}
+        </div>
+      {/if}
+    </section>
+    <section class="card">
+      <header><h2>Spaces</h2></header>
+      {#if grid.spaces.length === 0}
+        <p class="empty">No spaces yet.</p>
+      {:else}
+        <table>
+          <thead class="sr"><tr><th>Space</th><th>Jobs</th><th>Entries</th></tr></thead>
+          <tbody>
+            {#each grid.spaces as space (space.name)}
+              <tr>
+                <td class="name"><a href={address(space.name)}><b>{space.name}</b></a></td>
+                <td class="dim">
+                  {#if space.awayMillis > 0}
+                    <span class="tag bad">no response for {time(space.awayMillis)}</span>
+                  {:else if space.openJobs > 0}{counted(space.openJobs, 'job')}{/if}
+                </td>
+                <td class="right num dim">
+                  {#if space.entries >= 0}{count(space.entries)} {space.entries === 1 ? 'entry' : 'entries'}{/if}
+                </td>
+              </tr>
+            {/each}
+          </tbody>
+        </table>
+      {/if}
+    </section>
+  </div>
+</div>
+
+<style>
+  summary {
+    padding: 9px 14px;
+    border-top: 1px solid var(--line);
+    cursor: pointer;
+  }
+  .two {
+    align-items: start;
+  }
+  .cells {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(130px, 1fr));
+    gap: 8px;
+    padding: 0 14px 14px;
+  }
+  .worker {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 6px;
+    padding: 7px 9px 9px;
+    border: 1px solid var(--line);
+    border-radius: 7px;
+    background: var(--bg);
+  }
+  .worker.gone {
+    border-color: var(--faint);
+    border-style: dashed;
+  }
+  small {
+    color: var(--dim);
+    font-size: 11px;
+  }
+  .name {
+    overflow-wrap: anywhere;
+  }
+</style>

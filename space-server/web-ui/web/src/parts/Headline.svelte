@@ -1,0 +1,51 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Statement } from '../lib/grid';
+
+  /** The first sentence of a page, with its evidence and remedy. Further statements follow as children. */
+  interface Props {
+    verdict: Statement;
+    link?: string;
+    children?: Snippet;
+  }
+  let { verdict, link = '', children }: Props = $props();
+</script>
+
+<section class="card" aria-label="Summary">
+  <div class="verdict" data-level={verdict.level} data-cause={verdict.cause}>
+    <i class="dot {verdict.level || 'off'}"></i>
+    <div class="grow">
+      <h2>{verdict.says}</h2>
+      {#if verdict.evidence}<p class="evidence dim">{verdict.evidence}</p>{/if}
+      {#if verdict.remedy}<p class="remedy"><b>What would help:</b> {verdict.remedy}</p>{/if}
+    </div>
+    {#if link}<a class="link" href={link}>See why</a>{/if}
+  </div>
+  {@render children?.()}
+</section>
+
+<style>
+  .verdict {
+    display: flex;
+    align-items: baseline;
+    gap: 10px;
+    padding: 15px 14px 15px 13px;
+    overflow-wrap: anywhere;
+  }
+  .verdict + :global(.alert) {
+    border-top: 1px solid var(--line);
+  }
+  .dot {
+    width: 9px;
+    height: 9px;
+  }
+  h2 {
+    font-size: 16px;
+    font-weight: 620;
+    letter-spacing: -0.015em;
+    line-height: 1.4;
+  }
+  p {
+    margin-top: 5px;
+  }
+</style>

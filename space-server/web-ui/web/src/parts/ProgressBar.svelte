@@ -1,0 +1,36 @@
+<script lang="ts" module>
+  /** The states of tasks in the order of the bar, with their color variables. Waiting tasks are the empty rest. */
+  export const STATES = [
+    { name: 'returned', label: 'done', color: 'c1' },
+    { name: 'failed', label: 'failed', color: 'red' },
+    { name: 'cancelled', label: 'cancelled', color: 'gray' },
+    { name: 'running', label: 'running', color: 'pale' },
+  ] as const;
+</script>
+
+<script lang="ts">
+  import type { Job } from '../lib/grid';
+
+  /** Shows the tasks of a job by state. The same numbers always appear as text beside it. */
+  let { job }: { job: Job } = $props();
+</script>
+
+<div aria-hidden="true">
+  {#each STATES.filter(({ name }) => job[name] > 0) as { name, color } (name)}
+    <i style:width="{(100 * job[name]) / Math.max(1, job.submitted)}%" style:background="var(--{color})"></i>
+  {/each}
+</div>
+
+<style>
+  div {
+    display: flex;
+    gap: 1px;
+    height: 9px;
+    overflow: hidden;
+    border-radius: 5px;
+    background: var(--line);
+  }
+  i {
+    min-width: 3px;
+  }
+</style>
