@@ -67,11 +67,14 @@ public record NodeCard(
 
     /** Returns the home directories of the running nodes: first that of the current user, then the machine-wide one. */
     public static List<Path> running() {
-        return (UserFolder.isExplicitlyConfigured()
-                        ? Stream.of(UserFolder.gridspaceDirectory())
-                        : Stream.of(UserFolder.gridspaceDirectory(), UserFolder.systemDirectory()))
-                .filter(NodeCard::isRunning)
-                .toList();
+        return homes().stream().filter(NodeCard::isRunning).toList();
+    }
+
+    /** Returns the home directories in which a node of this machine may run, in the order of {@link #running}. */
+    public static List<Path> homes() {
+        return UserFolder.isExplicitlyConfigured()
+                ? List.of(UserFolder.gridspaceDirectory())
+                : List.of(UserFolder.gridspaceDirectory(), UserFolder.systemDirectory());
     }
 
     private static boolean isRunning(Path home) {

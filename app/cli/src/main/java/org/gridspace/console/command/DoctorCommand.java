@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.gridspace.console.doctor.Finding;
 import org.gridspace.console.doctor.GridChecks;
 import org.gridspace.console.doctor.MachineChecks;
@@ -67,7 +68,8 @@ public final class DoctorCommand extends BaseCommand {
         }
         Duration timeout = Duration.ofMillis(Math.min(timeoutMillis, Integer.MAX_VALUE));
         List<TrackerAddress> trackers = grid.trackers();
-        MachineChecks.run(PolicyLocator.standard(), timeout, this::report);
+        MachineChecks.run(
+                PolicyLocator.standard(), file -> new NodeSettingsFile(file, false, Map.of()), timeout, this::report);
         checkGrid(new GridChecks(timeout, this::report), trackers);
         long problems = findings.stream()
                 .filter(finding -> finding.status() == Finding.Status.PROBLEM)

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.gridspace.console.node.Node;
 import org.gridspace.console.node.NodeAdminChannel;
 import org.gridspace.console.node.NodeFiles;
 import org.gridspace.console.outcome.FailureReport;
@@ -36,14 +38,16 @@ public final class MachineChecks {
      * Runs the checks and reports each result as soon as it is known.
      *
      * @param policy the policy with which the sandbox is tested if no node reports its own
+     * @param settings returns the settings in a node's settings file
      */
-    public static void run(Path policy, Duration timeout, Consumer<Finding> report) {
+    public static void run(
+            Path policy, Function<Path, Node.Settings> settings, Duration timeout, Consumer<Finding> report) {
         report.accept(java());
         report.accept(disk(UserFolder.gridspaceDirectory(), "set GRIDSPACE_DIR"));
         report.accept(disk(UserFolder.cache(), "set XDG_CACHE_HOME"));
         report.accept(disk(Path.of(System.getProperty("java.io.tmpdir")), "set the property java.io.tmpdir"));
         report.accept(address());
-        Map<String, String> node = node(timeout, report);
+        Map<String, String> node = node(settings, timeout, report);
         String level = node.get("sandbox");
         report.accept(level == null ? sandbox(policy) : sandbox(level, node.getOrDefault("missing", "")));
     }
@@ -64,7 +68,7 @@ public final class MachineChecks {
                 .filter(Files::exists)
                 .findFirst()
                 .orElse(directory);
-        String elsewhere = ", or " + setting + " to use another directory";
+        String elsewhere = elsewhere(setting);
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
             return Finding.problem(
                     "disk",
@@ -76,6 +80,10 @@ public final class MachineChecks {
         } catch (IOException e) {
             return Finding.problem("disk", FailureReport.of(e).line(), "repair the file system" + elsewhere);
         }
+    }
+
+    static String elsewhere(String setting) {
+        return ", or " + setting + " to use another directory";
     }
 
     static Finding freeSpace(Path directory, long freeMib, String alternative) {
@@ -97,16 +105,28 @@ public final class MachineChecks {
     }
 
     /** Reports the problems of the machine's node, and returns its status, which is empty if it is unknown. */
-    private static Map<String, String> node(Duration timeout, Consumer<Finding> report) {
+    private static Map<String, String> node(
+            Function<Path, Node.Settings> settings, Duration timeout, Consumer<Finding> report) {
         Optional<NodeFiles> files = NodeCard.running().stream().findFirst().map(NodeFiles::new);
         if (files.isEmpty()) {
             report.accept(Finding.skipped("node", "no node is running", "to start one, run `gridspace node`"));
+            for (Path home : NodeCard.homes()) {
+                NodeDataCheck.ofSettings(settings.apply(new NodeFiles(home).settings()), isOwn(home))
+                        .ifPresent(report);
+            }
             return Map.of();
         }
         String log = "see the log " + files.get().log();
         try {
             List<Map<String, String>> nodes = NodeAdminChannel.order(files.get(), "status", NODE_TIMEOUT.plus(timeout));
-            nodes.forEach(node -> nodeFindings(node).forEach(report));
+            for (Map<String, String> node : nodes) {
+                nodeFindings(node).forEach(report);
+                String data = node.get("data");
+                if (data != null) {
+                    report.accept(
+                            NodeDataCheck.of(Path.of(data), isOwn(files.get().home())));
+                }
+            }
             return nodes.get(0);
         } catch (AccessDeniedException e) {
             report.accept(Finding.warning(
@@ -118,6 +138,10 @@ public final class MachineChecks {
                     "node", "the node does not respond: " + e.getMessage(), "restart the node, and " + log));
         }
         return Map.of();
+    }
+
+    private static boolean isOwn(Path home) {
+        return home.equals(UserFolder.gridspaceDirectory());
     }
 
     private static List<Finding> nodeFindings(Map<String, String> node) {

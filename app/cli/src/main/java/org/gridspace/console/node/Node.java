@@ -58,8 +58,8 @@ public final class Node implements AutoCloseable {
     private volatile String problem = "";
     private volatile boolean isReady;
     private volatile @Nullable FailureReport failure;
-    private NodeConfig plan; // this and all following fields are guarded by this
-    private String settingsStamp;
+    private volatile NodeConfig plan; // written only while holding the lock of this
+    private String settingsStamp; // this and all following fields are guarded by this
     private String seenStamp = "";
     private long seenNanos = System.nanoTime();
     private String keysStamp;
@@ -364,6 +364,7 @@ public final class Node implements AutoCloseable {
                 .add("state", overrides.isPaused() ? "paused" : isReady ? "running" : "starting")
                 .add("pid", ProcessHandle.current().pid());
         services.describe(status, verifies);
+        plan.dataDirectory().ifPresent(directory -> status.add("data", directory));
         status.add("limit", overrides.describeLimits())
                 .add("settings", settings.file() + (Files.exists(settings.file()) ? "" : " (does not exist)"))
                 .add("log", files.log())

@@ -1,6 +1,8 @@
 package org.gridspace.console.node;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
@@ -36,6 +38,13 @@ public record NodeConfig(
         @Nullable Function<GridNetwork, WorkerConfig> worker,
         @Nullable MetricsSettings metrics,
         long logBytes) {
+    /** Returns the absolute path of the directory in which the node's space keeps its data, if there is one. */
+    public Optional<Path> dataDirectory() {
+        return Optional.ofNullable(hosting)
+                .map(SpaceSettings::storage)
+                .map(storage -> storage.directory().toAbsolutePath());
+    }
+
     /**
      * The settings of the node's space.
      *

@@ -79,6 +79,15 @@ class ChecksTest {
     }
 
     @Test
+    void dataDirectory_ofAnotherUsersNode_isOnlyMeasured(@TempDir Path folder) throws Exception {
+        Path hidden = Files.createFile(folder.resolve("file")).resolve("data");
+
+        assertThat(NodeDataCheck.of(folder, false).message()).contains(folder.toString(), "MiB free");
+        assertThat(NodeDataCheck.of(hidden, false).status()).isEqualTo(Finding.Status.SKIPPED);
+        assertThat(NodeDataCheck.of(hidden, true).remedy()).contains("'data'");
+    }
+
+    @Test
     void disk_fullOrUnusable_isAProblem(@TempDir Path folder) throws Exception {
         Path file = Files.createFile(folder.resolve("file"));
 

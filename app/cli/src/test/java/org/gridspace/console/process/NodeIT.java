@@ -3,6 +3,7 @@ package org.gridspace.console.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.gridspace.console.node.NodeAdminChannel;
 import org.gridspace.console.node.NodeFiles;
+import org.gridspace.testkit.PortReservations;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +117,29 @@ class NodeIT {
                             "node.log.4");
         }
         assertThat(start("node status").awaitExit(Launched.LONGEST)).isEqualTo(4);
+    }
+
+    /** Returns the lines of {@code gridspace doctor} about the disks. */
+    private List<String> diskFindings(String tracker) throws Exception {
+        Launched doctor = start("doctor --timeout 1s --tracker " + tracker);
+        doctor.awaitExit(Launched.LONGEST);
+        return doctor.out().stream()
+                .filter(line -> line.matches("\\w+ +disk .*"))
+                .toList();
+    }
+
+    @Test
+    void doctor_nodeWithADataDirectory_checksItsDiskWhetherOrNotTheNodeRuns() throws Exception {
+        Path unusable = Files.createFile(folder.resolve("file")).resolve("data");
+        String tracker = "127.0.0.1:" + PortReservations.reserve();
+        Files.writeString(folder.resolve("node.conf"), "work = false\ntracker = " + tracker + "\ndata = " + unusable);
+        assertThat(diskFindings(tracker))
+                .anyMatch(line -> line.startsWith("problem") && line.endsWith(unusable.toString()));
+
+        start("node --data kept").awaitReady();
+        assertThat(diskFindings(tracker))
+                .anyMatch(line -> line.contains(File.separator + "kept has ") && line.endsWith("MiB free"))
+                .noneMatch(line -> line.contains(unusable.toString()));
     }
 
     private static boolean isJava(ProcessHandle process) {
