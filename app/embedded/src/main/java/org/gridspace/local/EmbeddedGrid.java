@@ -25,6 +25,7 @@ import org.gridspace.grid.MasterWarmUp;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
+import org.gridspace.local.console.LocalConsole;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -36,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * slot of the worker uses a separate sandbox process.
  *
  * <p>The grid is bound to the loopback interface. It has no tracker until {@link #uri} or {@link #network} is called.
- * If the worker process dies, it is replaced. Closing the grid stops all of its parts. The worker process also exits
- * when this process exits, for whatever reason.
+ * If the worker process dies, it is replaced. Closing the grid stops all of its parts, except that a {@link LocalConsole}
+ * may keep the space. The worker process also exits when this process exits, for whatever reason.
  *
  * <p>Thread-safe.
  */
@@ -50,18 +51,25 @@ public final class EmbeddedGrid extends ForwardingGrid {
     private final SupervisedWorker worker;
     private final SpaceServer space;
     private final HostedGrid grid;
+    private final LocalConsole console;
     private final Object trackerLock = new Object();
     private @Nullable OnDemandTracker tracker; // guarded by trackerLock, as is the next field
     private boolean closed;
 
     private EmbeddedGrid(
-            Identity identity, TemporaryJarCopies jars, SupervisedWorker worker, SpaceServer space, HostedGrid grid) {
+            Identity identity,
+            TemporaryJarCopies jars,
+            SupervisedWorker worker,
+            SpaceServer space,
+            HostedGrid grid,
+            LocalConsole console) {
         super(grid);
         this.identity = identity;
         this.jars = jars;
         this.worker = worker;
         this.space = space;
         this.grid = grid;
+        this.console = console;
     }
 
     /**
@@ -81,6 +89,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
      * @throws GridUnavailable if the grid cannot be started
      */
     public static EmbeddedGrid start(LocalOptions options) {
+        LocalConsole console = LocalConsole.ifRequested(options.consolePort());
         Identity identity = ProcessCredentials.forNetwork(false);
         try (var started = new StartupRollback()) {
             // The space, the worker process and the master's own code each take a while to load, so they do it in
@@ -102,12 +111,13 @@ public final class EmbeddedGrid extends ForwardingGrid {
             worker.serve(space.address());
             HostedGrid grid = started.register(
                     HostedGrid.withWorkers(new RemoteSpace(space.address(), null, identity), secret, worker::members));
+            console.open(space.address(), identity, worker::members);
             started.commit();
             worker.ready().exceptionally(failure -> {
                 grid.breakOff(noWorker(failure));
                 return "";
             });
-            return new EmbeddedGrid(identity, jars, worker, space, grid);
+            return new EmbeddedGrid(identity, jars, worker, space, grid, console);
         } catch (IOException e) {
             throw cannotStart(e);
         } catch (CompletionException e) {
@@ -220,14 +230,10 @@ public final class EmbeddedGrid extends ForwardingGrid {
         grid.close();
         worker.close();
         grid.forgetSpace();
-        endSession();
         synchronized (trackerLock) {
             closed = true;
-            if (tracker != null) {
-                tracker.close();
-            }
         }
-        space.close();
+        console.closeWith(this::stopSpace);
         try {
             jars.close();
         } catch (IOException e) {
@@ -236,6 +242,16 @@ public final class EmbeddedGrid extends ForwardingGrid {
                     "cannot delete the temporary jar copies; they will be deleted when this process exits",
                     e);
         }
+    }
+
+    private void stopSpace() {
+        endSession();
+        synchronized (trackerLock) {
+            if (tracker != null) {
+                tracker.close();
+            }
+        }
+        space.close();
     }
 
     /** Closes the session that this process's proxies share, which would otherwise report that its space is gone. */

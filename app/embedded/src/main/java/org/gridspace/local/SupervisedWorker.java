@@ -68,7 +68,7 @@ final class SupervisedWorker implements AutoCloseable {
     private volatile List<MemberInfo> members = List.of();
     private volatile Runnable onChange = () -> {};
     private volatile long startedNanos;
-    private boolean closed;
+    private volatile boolean closed;
 
     /**
      * Creates a supervisor for {@code command}. Call {@link #start} to run it.
@@ -114,9 +114,9 @@ final class SupervisedWorker implements AutoCloseable {
         }
     }
 
-    /** Returns the description of the worker, or an empty list while it is starting or being replaced. */
+    /** Returns the description of the worker, or an empty list while it is starting, being replaced or stopped. */
     List<MemberInfo> members() {
-        return members;
+        return closed ? List.of() : members;
     }
 
     /** Sets the action that runs after each change of {@link #members}. */

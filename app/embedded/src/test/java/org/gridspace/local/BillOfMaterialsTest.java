@@ -25,7 +25,10 @@ class BillOfMaterialsTest {
         assertThat(listed)
                 .extracting(each -> text(each, "artifactId"))
                 .containsExactlyInAnyOrder(
-                        artifactOf(Grid.class), artifactOf(LocalGrid.class), artifactOf(LocalClassProvider.class));
+                        artifactOf(Grid.class),
+                        artifactOf(LocalGrid.class),
+                        artifactOf(LocalClassProvider.class),
+                        text(pom(SourceCheckout.file("space-server/web-ui")), "artifactId"));
         assertThat(listed).extracting(each -> text(each, "version")).containsOnly("${project.version}");
     }
 

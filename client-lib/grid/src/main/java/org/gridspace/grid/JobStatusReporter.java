@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes a job's status, details and log to the space, and watches for a request from another process to cancel the
- * job. A job that finishes within {@value #FIRST_MILLIS} ms and prints nothing makes no request for these; any other job
- * makes a few small requests per second. Thread-safe.
+ * job. A job that finishes within {@value #FIRST_MILLIS} ms and prints nothing makes no request for these, except in a
+ * {@link WatchedProcess}; any other job makes a few small requests per second. Thread-safe.
  */
 final class JobStatusReporter {
     /**
@@ -224,8 +224,9 @@ final class JobStatusReporter {
             if (match != null) {
                 match.withdraw();
             }
-            boolean isOld = tickTask != null && statistics.ageMillis() >= FIRST_MILLIS; // the first tick may be late
-            return lastReported != null || isOld || log.isUsed() ? last() : CompletableFuture.completedFuture(null);
+            boolean isOld = statistics.ageMillis() >= FIRST_MILLIS; // the first tick may be late
+            boolean isDue = tickTask != null && (isOld || WatchedProcess.isWatched());
+            return lastReported != null || isDue || log.isUsed() ? last() : CompletableFuture.completedFuture(null);
         } finally {
             lock.unlock();
         }

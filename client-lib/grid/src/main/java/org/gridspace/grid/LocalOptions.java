@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param policy a policy file that defines what tasks may do and replaces {@code memoryBytes}, {@code time} and
  *     {@code network}; null for none
  * @param jvmOptions the options for the JVMs that run tasks; see {@link Builder#jvmOptions}
+ * @param consolePort the preferred port of the web console, 0 for any, or -1 for no console; see {@link Builder#console()}
  */
 @PublicApi
 public record LocalOptions(
@@ -40,7 +41,9 @@ public record LocalOptions(
         @Nullable Duration time,
         @Internal List<HostPort> network,
         @Nullable Path policy,
-        List<String> jvmOptions) {
+        List<String> jvmOptions,
+        int consolePort) {
+    private static final int MAX_PORT = 65_535;
     private static final long MIN_MEMORY = 16L << 20;
     private static final Duration MIN_TIME = Duration.ofMillis(10);
 
@@ -72,11 +75,11 @@ public record LocalOptions(
         }
     }
 
-    /** Creates options without JVM options. */
+    /** Creates options without JVM options and without a console. */
     @Internal
     public LocalOptions(
             int workers, long memoryBytes, @Nullable Duration time, List<HostPort> network, @Nullable Path policy) {
-        this(workers, memoryBytes, time, network, policy, List.of());
+        this(workers, memoryBytes, time, network, policy, List.of(), ConsoleProvider.NO_PORT);
     }
 
     /** Joins a long option with the value that follows it, as in {@code --add-modules=NAME}. */
@@ -131,6 +134,7 @@ public record LocalOptions(
         private @Nullable Long memoryBytes;
         private @Nullable Duration time;
         private @Nullable Path policy;
+        private int consolePort = ConsoleProvider.NO_PORT;
 
         private Builder() {}
 
@@ -213,6 +217,35 @@ public record LocalOptions(
         }
 
         /**
+         * Serves the web console, which shows the grid's jobs and workers, and prints its address on standard error. The
+         * console listens on the loopback interface, on port 8471 if that is free, and admits only browsers that have
+         * opened the printed address. On a terminal, it stays open after the program has ended until Enter is pressed.
+         *
+         * <p>The program needs {@code org.gridspace:gridspace-web-ui} on its class path. The system property
+         * {@code gridspace.console=true} has the same effect as this method.
+         *
+         * @return this builder
+         */
+        public Builder console() {
+            return console(ConsoleProvider.DEFAULT_PORT);
+        }
+
+        /**
+         * Serves the web console like {@link #console()}, on another port.
+         *
+         * @param port the preferred port; a free port is used if it is 0 or unavailable
+         * @return this builder
+         * @throws IllegalArgumentException if the port is not between 0 and 65535
+         */
+        public Builder console(int port) {
+            if (port < 0 || port > MAX_PORT) {
+                throw new IllegalArgumentException("the port of the console must be from 0 to 65535, but was " + port);
+            }
+            consolePort = port;
+            return this;
+        }
+
+        /**
          * Builds the options.
          *
          * @return the options that have been set
@@ -227,7 +260,7 @@ public record LocalOptions(
             long most = memoryBytes == null
                     ? Math.max(MIN_MEMORY, Runtime.getRuntime().maxMemory())
                     : memoryBytes;
-            return new LocalOptions(workers, most, time, network, policy, jvmOptions);
+            return new LocalOptions(workers, most, time, network, policy, jvmOptions, consolePort);
         }
     }
 }

@@ -160,10 +160,10 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     }
 
     @Override
-    public void announce(String member, String address) {
+    public void announce(String member, String address, Map<String, String> attributes) {
         UUID id = UUID.randomUUID();
         announced = discovery.join(
-                new MemberInfo(MemberInfo.CONSOLE, member, id, address, Map.of()), new HostProxy(id, address));
+                new MemberInfo(MemberInfo.CONSOLE, member, id, address, attributes), new HostProxy(id, address));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package org.gridspace.viewer;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.keys.Identity;
@@ -57,8 +59,10 @@ public final class SingleSpaceDirectory implements SpaceDirectory {
     }
 
     @Override
-    public void announce(String member, String address) {
-        grid.announce(member, address);
+    public void announce(String member, String address, Map<String, String> attributes) {
+        var all = new HashMap<>(attributes);
+        all.put(ONLY_SPACE, this.address.name());
+        grid.announce(member, address, all);
     }
 
     @Override

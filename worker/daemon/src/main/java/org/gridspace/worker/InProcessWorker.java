@@ -2,6 +2,7 @@ package org.gridspace.worker;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -9,10 +10,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.common.MachineName;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.MemberInfo;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.Owner;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskQueues;
+import org.gridspace.vocabulary.HostPort;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
 import org.gridspace.worker.sandbox.Sandbox;
@@ -28,8 +34,10 @@ public final class InProcessWorker implements AutoCloseable {
     private static final Duration TASK_LEASE = Duration.ofDays(1);
 
     private final WorkerCore core;
+    private final MemberInfo info;
 
-    private InProcessWorker(WorkerCore core) {
+    private InProcessWorker(WorkerCore core, MemberInfo info) {
+        this.info = info;
         this.core = core;
     }
 
@@ -57,7 +65,23 @@ public final class InProcessWorker implements AutoCloseable {
                 new WorkerCore(worker, line, new InProcessRunners(runners), faults, WorkerCore.newBlockingExecutor());
         core.begin();
         core.serve(List.of(space), List.of(new CurrentJdk(TaskAdmissionPolicy.ofAll())));
-        return new InProcessWorker(core);
+        return new InProcessWorker(core, describe(name, has));
+    }
+
+    private static MemberInfo describe(String name, Map<String, String> has) {
+        long pid = ProcessHandle.current().pid();
+        var attributes = new HashMap<>(has);
+        attributes.put(MemberInfo.MACHINE, MachineName.read());
+        attributes.put("pid", Long.toString(pid));
+        attributes.put("missing", "tasks run on threads of the program, without a sandbox");
+        attributes.put(TaskQueues.ATTRIBUTE, TaskQueues.VERSION);
+        return new MemberInfo(
+                MemberInfo.WORKER, name, new UUID(0, pid), HostPort.text(GridNetwork.LOOPBACK, pid), attributes);
+    }
+
+    /** Returns a description like the one that other workers register with a tracker. */
+    public MemberInfo info() {
+        return info;
     }
 
     private record InProcessRunners(Function<QueuedTaskEntry, TaskRunner> runners) implements TaskRunnerProvider {

@@ -19,6 +19,7 @@ import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.http.ConsoleLoginLink;
 import org.gridspace.viewer.http.ConsoleServer;
 import org.gridspace.viewer.http.MetricsToken;
+import org.gridspace.viewer.model.SpaceDirectory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -125,17 +126,27 @@ public final class ConsoleCommand extends BaseCommand {
                 : new CommandFailedException(ExitCode.UNREACHABLE, String.valueOf(last.getMessage()), last);
     }
 
-    /** Returns the registered consoles, newest first, with those on loopback addresses last. */
     private List<URI> registered() throws InterruptedException {
         try (GridLookup grid = GridLookup.open(network.network(), WaitLimit.standard(), err())) {
-            return grid.members().stream()
-                    .filter(member -> member.info().kind().equals(MemberInfo.CONSOLE))
-                    .sorted(Comparator.comparing((FoundMember member) ->
-                                    member.info().address().startsWith("127."))
-                            .thenComparing(FoundMember::since, Comparator.reverseOrder()))
-                    .map(member -> consoleUri(member.info().address()))
-                    .toList();
+            return registered(grid, null);
         }
+    }
+
+    /**
+     * Returns the registered consoles, newest first, with those on loopback addresses last.
+     *
+     * @param space a space that the consoles must show, or null for any
+     */
+    static List<URI> registered(GridLookup grid, @Nullable String space) throws InterruptedException {
+        return grid.members().stream()
+                .filter(member -> member.info().kind().equals(MemberInfo.CONSOLE))
+                .filter(member -> space == null
+                        || space.equals(member.info().attributes().getOrDefault(SpaceDirectory.ONLY_SPACE, space)))
+                .sorted(Comparator.comparing(
+                                (FoundMember member) -> member.info().address().startsWith("127."))
+                        .thenComparing(FoundMember::since, Comparator.reverseOrder()))
+                .map(member -> consoleUri(member.info().address()))
+                .toList();
     }
 
     private static URI consoleUri(String address) {

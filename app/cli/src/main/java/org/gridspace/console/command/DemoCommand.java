@@ -4,12 +4,11 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import org.gridspace.console.output.Json;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.grid.ConsoleProvider;
 import org.gridspace.local.EmbeddedGrid;
-import org.gridspace.viewer.GridSpaceDirectory;
-import org.gridspace.viewer.http.ConsoleServer;
+import org.gridspace.local.console.ConsoleStay;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,6 +26,11 @@ import picocli.CommandLine.Parameters;
 public final class DemoCommand extends BaseCommand implements ExampleRunningCommand {
     private static final String DEFAULT_EXAMPLE = "raytracer";
     private static final String PREVIEW = "--preview";
+    private static final String SAMPLES = "--samples";
+
+    /** Takes four times as long as the default, so that the job is still running when the browser has opened. */
+    private static final String SAMPLES_TO_WATCH = "6";
+
     private static final int MAX_WORKERS = 256;
 
     @Mixin
@@ -49,8 +53,9 @@ public final class DemoCommand extends BaseCommand implements ExampleRunningComm
     @Option(
             names = "--stay",
             description = {
-                "Start the web console, which shows the grid and the image as it is rendered, and"
-                        + " keep the grid running until Enter is pressed. Default: off."
+                "Print a link to the running job in the web console, and keep the grid running until Enter is"
+                        + " pressed. The default image is rendered in a higher quality, which leaves time to watch."
+                        + " Default: off."
             })
     private boolean stay;
 
@@ -77,25 +82,29 @@ public final class DemoCommand extends BaseCommand implements ExampleRunningComm
         boolean named = !words.isEmpty() && !words.get(0).startsWith("-");
         String name = named ? words.get(0) : DEFAULT_EXAMPLE;
         List<String> options = new ArrayList<>(named ? words.subList(1, words.size()) : words);
-        if (stay && name.equals(DEFAULT_EXAMPLE) && options.stream().noneMatch(word -> word.startsWith(PREVIEW))) {
-            options.addAll(List.of(PREVIEW, "1"));
+        if (stay && name.equals(DEFAULT_EXAMPLE)) {
+            if (!hasOption(options, PREVIEW)) {
+                options.addAll(List.of(PREVIEW, "1"));
+            }
+            if (!hasOption(options, SAMPLES, "--width", "--height", "--scene")) {
+                options.addAll(List.of(SAMPLES, SAMPLES_TO_WATCH));
+            }
         }
         return ExampleRunner.of(name, options, spec());
     }
 
+    private static boolean hasOption(List<String> options, String... names) {
+        return options.stream().anyMatch(word -> List.of(names).contains(word.replaceFirst("=.*", "")));
+    }
+
+    @SuppressWarnings("try") // the console is only held, never referenced
     private int runAndStay(ExampleRunner example, EmbeddedGrid grid) throws Exception {
-        try (var pages = CloseOnShutdown.of(ConsoleServer.start(
-                grid.network().host(),
-                0,
-                new GridSpaceDirectory(grid.network()),
-                grid.network().identity()))) {
-            err().println("Web console: " + pages.get().unlockedUri());
+        System.setProperty(ConsoleStay.PROPERTY, "true");
+        ConsoleStay.PROCESS.takeOver();
+        try (var console =
+                CloseOnShutdown.of(ProgramConsole.serve(grid.network(), ConsoleProvider.DEFAULT_PORT, "job"))) {
             int exitCode = run(example, grid);
-            err().println("The grid keeps running until you press Enter. Web console: "
-                    + pages.get().unlockedUri());
-            if (System.in.read() < 0) {
-                new CountDownLatch(1).await(); // standard input is closed, so wait for a signal
-            }
+            ConsoleStay.PROCESS.awaitEnter();
             return exitCode;
         }
     }

@@ -1,5 +1,6 @@
 package org.gridspace.console.command;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,13 @@ final class ProgramGridSelector implements AutoCloseable {
     private final String space;
     private final String uri;
     private final @Nullable CloseOnShutdown<?> own;
+    private final ProgramConsole console;
 
-    private ProgramGridSelector(String space, String uri, @Nullable CloseOnShutdown<?> own) {
+    private ProgramGridSelector(String space, String uri, @Nullable CloseOnShutdown<?> own, ProgramConsole console) {
         this.space = space;
         this.uri = uri;
         this.own = own;
+        this.console = console;
     }
 
     /**
@@ -49,7 +52,8 @@ final class ProgramGridSelector implements AutoCloseable {
             err.println(MESSAGE_PREFIX + NodeCard.whyNot().orElse(e.getMessage())
                     + ". Starting a temporary grid on this machine with " + LOCAL_WORKERS + " workers");
             CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(EmbeddedGrid.start(LOCAL_WORKERS));
-            return new ProgramGridSelector("local", own.get().uri(), own);
+            // The embedded grid serves its own console.
+            return new ProgramGridSelector("local", own.get().uri(), own, ProgramConsole.NONE);
         }
         return join(lookup, network, null, err);
     }
@@ -108,13 +112,14 @@ final class ProgramGridSelector implements AutoCloseable {
 
     private static ProgramGridSelector joined(
             GridLookup lookup, String name, @Nullable CloseOnShutdown<?> own, PrintWriter err)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         lookup.awaitSpace(name);
         if (lookup.workers().isEmpty()) {
             err.println(MESSAGE_PREFIX
                     + "the grid has no workers yet; waiting for one (start one with `gridspace worker`)");
         }
-        return new ProgramGridSelector(name, lookup.uri(name), own);
+        return new ProgramGridSelector(
+                name, lookup.uri(name), own, ProgramConsole.ifRequested(lookup, name, own != null, err));
     }
 
     /** Returns the name of the space. */
@@ -136,6 +141,7 @@ final class ProgramGridSelector implements AutoCloseable {
 
     @Override
     public void close() {
+        console.close();
         if (own != null) {
             own.close();
         }

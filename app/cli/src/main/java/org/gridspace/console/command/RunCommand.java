@@ -12,7 +12,10 @@ import org.gridspace.console.program.UserProgram;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.examples.Example;
 import org.gridspace.grid.ConnectOptions;
+import org.gridspace.grid.ConsoleProvider;
 import org.gridspace.grid.Grid;
+import org.gridspace.local.console.ConsoleStay;
+import org.gridspace.local.console.LocalConsole;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,8 +69,18 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
                     + " `gridspace jobs`, `logs` and `cancel`. Default: off.")
     private boolean detach;
 
+    @Option(
+            names = "--console",
+            description = "Print the address of a web console that shows the program's jobs and workers. Unless the"
+                    + " grid has a console, this command serves one on loopback, which on a terminal stays open"
+                    + " after the program has ended until Enter is pressed. Default: off.")
+    private boolean console;
+
     @Override
     public Integer call() throws Exception {
+        if (UsageErrors.validate(LocalConsole::requestedPort) == ConsoleProvider.NO_PORT && console) {
+            System.setProperty(LocalConsole.PROPERTY, "true"); // for the program's own call to Grid.local
+        }
         return detach ? detach() : run();
     }
 
@@ -95,6 +108,7 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
 
     private int run() throws Exception {
         ClientNameProperty.setFromProgram(program);
+        ConsoleStay.PROCESS.takeOver();
         GridNetwork grid = network.network();
         Path file = Path.of(program);
         if (program.endsWith(".jar") || program.endsWith(".java") || Files.isRegularFile(file)) {
@@ -108,7 +122,9 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         try (ProgramGridSelector job = ProgramGridSelector.join(network, space, err())) {
             try {
                 BackgroundRunRegistry.ofThisUser().registerCurrentProcess(program);
-                return run(example, grid, job.space());
+                int exitCode = run(example, grid, job.space());
+                ConsoleStay.PROCESS.awaitEnter();
+                return exitCode;
             } catch (Exception e) {
                 job.blockIfShuttingDown();
                 throw e;
@@ -129,7 +145,14 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
             }
             BackgroundRunRegistry.ofThisUser()
                     .registerCurrentProcess(Path.of(program).getFileName().toString());
-            return opened.run(args);
+            int exitCode = opened.run(args);
+            if (console && !ConsoleStay.PROCESS.wasUsed() && !property.containsKey(LazyGridUriProperties.NAME)) {
+                err().println(
+                                "gridspace run: --console had no effect, because the program has called neither Grid.local"
+                                        + " nor Grid.connect() without an address; for another grid, use `gridspace console`");
+            }
+            ConsoleStay.PROCESS.awaitEnter();
+            return exitCode;
         }
     }
 

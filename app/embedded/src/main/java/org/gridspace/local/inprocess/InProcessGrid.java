@@ -1,11 +1,16 @@
 package org.gridspace.local.inprocess;
 
 import java.io.IOException;
+import java.util.List;
 import org.gridspace.client.SpaceClients;
+import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.ConsoleProvider;
 import org.gridspace.grid.ForwardingGrid;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.HostedGrid;
+import org.gridspace.keys.ProcessCredentials;
+import org.gridspace.local.console.LocalConsole;
 import org.gridspace.server.embedded.EmbeddedSpace;
 import org.gridspace.worker.InProcessWorker;
 
@@ -19,34 +24,56 @@ public final class InProcessGrid extends ForwardingGrid {
     private final HostedGrid grid;
     private final InProcessTaskPool threads;
     private final InProcessWorker worker;
+    private final LocalConsole console;
+    private volatile boolean isClosed;
 
-    private InProcessGrid(EmbeddedSpace space, HostedGrid grid, InProcessTaskPool threads) {
+    private InProcessGrid(EmbeddedSpace space, HostedGrid grid, InProcessTaskPool threads, LocalConsole console) {
         super(grid);
         this.space = space;
         this.grid = grid;
         this.threads = threads;
+        this.console = console;
         int slots = Math.max(MIN_SLOTS, Runtime.getRuntime().availableProcessors());
         this.worker = InProcessWorker.start(NAME, space.space(), slots, threads::runnerFor);
     }
 
     /** Starts an in-process grid. */
     public static InProcessGrid start() {
+        LocalConsole console = LocalConsole.ifRequested(ConsoleProvider.NO_PORT);
         EmbeddedSpace space = EmbeddedSpace.start(NAME);
         var threads = new InProcessTaskPool();
+        InProcessGrid started;
         try {
-            return new InProcessGrid(space, HostedGrid.around(space.space(), threads::registerProgram), threads);
+            started = new InProcessGrid(
+                    space, HostedGrid.around(space.space(), threads::registerProgram), threads, console);
         } catch (GridUnavailable e) { // not expected: no network is involved
             space.close();
             throw e;
         }
+        try {
+            console.open(space.address(), ProcessCredentials.identity(), started::workers);
+            return started;
+        } catch (GridUnavailable e) {
+            started.close();
+            throw e;
+        }
+    }
+
+    private List<MemberInfo> workers() {
+        return isClosed ? List.of() : List.of(worker.info());
     }
 
     @Override
     public void close() {
         grid.close();
         worker.close();
+        isClosed = true;
         threads.close();
         grid.forgetSpace();
+        console.closeWith(this::stopSpace);
+    }
+
+    private void stopSpace() {
         try {
             SpaceClients.shared(space.address()).close(); // or it would report that its space is gone
         } catch (IOException e) {

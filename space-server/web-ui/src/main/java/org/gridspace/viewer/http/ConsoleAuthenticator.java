@@ -25,8 +25,8 @@ import org.gridspace.keys.NotAdmitted;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates requests to the console. In a grid without credentials, anyone who can reach the console may read. To
- * make changes, or to read in a secured grid, a browser must log in with the key that the console printed or with a
+ * Authenticates requests to the console. In a grid without credentials, anyone who can reach the console may read,
+ * unless the console is private. To make changes, or to read in any other case, a browser must log in with the key that the console printed or with a
  * member's {@link ConsoleLoginLink}. Pages of other sites may neither read nor make changes, because the Host and
  * Origin headers must both name this console. The check of the Host header prevents DNS rebinding. Thread-safe.
  */
@@ -40,6 +40,7 @@ final class ConsoleAuthenticator {
     private final Set<String> hosts;
     private final String cookieName;
     private final @Nullable MemberTokens members;
+    private final boolean isPrivate;
     private final BrowserLogin own;
     private final String key = LoginTokenStore.newToken();
     private final String cookie = LoginTokenStore.newToken();
@@ -52,8 +53,10 @@ final class ConsoleAuthenticator {
      * @param uri the URL of the console; its port distinguishes the cookies of several consoles on one machine
      * @param hosts the accepted values of the Host header, as HOST:PORT
      * @param keys the credentials, or null in a grid without credentials
+     * @param isPrivate whether reading requires a login even without credentials
      */
-    ConsoleAuthenticator(URI uri, Set<String> hosts, @Nullable MemberCredentials keys, Clock clock) {
+    ConsoleAuthenticator(URI uri, Set<String> hosts, @Nullable MemberCredentials keys, boolean isPrivate, Clock clock) {
+        this.isPrivate = isPrivate;
         this.uri = uri;
         this.hosts = Set.copyOf(hosts);
         this.cookieName = "gridspace-" + uri.getPort();
@@ -110,13 +113,22 @@ final class ConsoleAuthenticator {
     /** Checks that a request may read. Returns its login, or null if reading requires no login. */
     @Nullable
     BrowserLogin authorizeRead(HttpRequest request) {
-        return members == null ? null : requireLogin(request);
+        return members == null && !isPrivate ? null : requireLogin(request);
+    }
+
+    /** Returns the login of a request for metrics, if any. Only a private console requires one from a scraper. */
+    @Nullable
+    BrowserLogin scraperLogin(HttpRequest request) {
+        return isPrivate ? requireLogin(request) : login(request);
     }
 
     /** Returns the login of a request, and throws if it has none. */
     BrowserLogin requireLogin(HttpRequest request) {
         BrowserLogin login = login(request);
-        if (login == null) {
+        if (login == null && isPrivate) {
+            throw forbidden("This console is private. Open the full address that the program printed, including the"
+                    + " part after the #.");
+        } else if (login == null) {
             throw forbidden(
                     members == null
                             ? "The console is read-only. To make changes, open the full address that"

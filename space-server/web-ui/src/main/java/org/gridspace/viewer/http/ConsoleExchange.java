@@ -16,6 +16,8 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CompletionException;
@@ -23,8 +25,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLSession;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.viewer.metrics.Scrape;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param next runs on the event loop after the response has been written, if the connection stays open
  */
 record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, Runnable next) {
-    private static final Logger LOG = LogManager.getLogger(ConsoleExchange.class);
+    private static final Logger LOG = System.getLogger(ConsoleExchange.class.getName());
     private static final String JSON = "application/json";
     private static final String NO_STORE = "no-store";
     private static final int LINGER_SECONDS = 5;
@@ -101,10 +101,10 @@ record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, R
         } else if (cause instanceof NoSuchElementException) {
             refuse(new HttpStatusException(HttpResponseStatus.NOT_FOUND, String.valueOf(cause.getMessage())));
         } else if (cause instanceof IOException || cause instanceof TimeoutException) {
-            LOG.debug("a console request failed because its space is not responding", cause);
+            LOG.log(Level.DEBUG, "a console request failed because its space is not responding", cause);
             refuse(HttpStatusException.spaceUnavailable());
         } else {
-            LOG.warn("a console request failed unexpectedly", cause);
+            LOG.log(Level.WARNING, "a console request failed unexpectedly", cause);
             refuse(new HttpStatusException(
                     HttpResponseStatus.INTERNAL_SERVER_ERROR, "Internal error. See the console's log for details."));
         }
@@ -123,7 +123,7 @@ record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, R
             }
             write(response);
         } catch (JsonProcessingException e) {
-            LOG.warn("cannot serialize a response as JSON", e);
+            LOG.log(Level.WARNING, "cannot serialize a response as JSON", e);
             context.close();
         }
     }

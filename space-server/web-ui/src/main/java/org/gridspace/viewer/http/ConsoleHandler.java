@@ -17,12 +17,12 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
 import io.netty.handler.timeout.IdleStateEvent;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * its event loop; calls to spaces run on other threads.
  */
 final class ConsoleHandler extends HttpRequestHandler {
-    private static final Logger LOG = LogManager.getLogger(ConsoleHandler.class);
+    private static final Logger LOG = System.getLogger(ConsoleHandler.class.getName());
     private static final String API = "/api/";
     private static final String LIVE = "/api/live";
     private static final int FRAME_BYTES = 1024;
@@ -75,7 +75,7 @@ final class ConsoleHandler extends HttpRequestHandler {
         var address = new QueryStringDecoder(request.uri());
         String path = path(address);
         if (path.equals(MetricsRoute.PATH)) {
-            runAsync(exchange, metrics.admit(exchange, authenticator.login(request)));
+            runAsync(exchange, metrics.admit(exchange, authenticator.scraperLogin(request)));
             return;
         }
         authenticator.check(request, exchange.tls() != null);
@@ -171,7 +171,7 @@ final class ConsoleHandler extends HttpRequestHandler {
                 return;
             }
         } catch (HttpStatusException e) {
-            LOG.debug("cannot stream the space {} to a browser", space, e);
+            LOG.log(Level.DEBUG, "cannot stream the space " + space + " to a browser", e);
         }
         context.writeAndFlush(new CloseWebSocketFrame(1008, "no such space, or too many browsers"))
                 .addListener(ChannelFutureListener.CLOSE);

@@ -6,6 +6,7 @@ import java.net.BindException;
 import java.net.URI;
 import java.time.Clock;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.gridspace.discovery.GridNetwork;
@@ -63,7 +64,32 @@ public final class ConsoleServer implements AutoCloseable {
             Identity identity,
             @Nullable MetricsToken metricsToken)
             throws IOException {
-        MemberCredentials keys = identity.credentials();
+        return start(host, port, spaceDirectory, identity.credentials(), metricsToken, false);
+    }
+
+    /**
+     * Starts a server for one user. It listens on loopback, is not announced to the grid, and shows data only to
+     * browsers that have opened {@link #unlockedUri}.
+     *
+     * @param port the preferred port; a free port is used if it is 0 or unavailable
+     * @param spaceDirectory the spaces to show; closed together with this server
+     */
+    public static ConsoleServer startPrivate(int port, SpaceDirectory spaceDirectory) throws IOException {
+        try {
+            return start(GridNetwork.LOOPBACK, port, spaceDirectory, null, null, true);
+        } catch (BindException e) {
+            return start(GridNetwork.LOOPBACK, 0, spaceDirectory, null, null, true);
+        }
+    }
+
+    private static ConsoleServer start(
+            String host,
+            int port,
+            SpaceDirectory spaceDirectory,
+            @Nullable MemberCredentials keys,
+            @Nullable MetricsToken metricsToken,
+            boolean isPrivate)
+            throws IOException {
         var listener = new HttpListener("gridspace-console", host, port, keys);
         URI uri = listener.uri();
         var workers = new ScheduledThreadPoolExecutor(WORKERS, new DefaultThreadFactory("gridspace-console-ask", true));
@@ -74,7 +100,7 @@ public final class ConsoleServer implements AutoCloseable {
         var api = new ConsoleApi(publisher, timelines);
         var resources = new StaticResources();
         var authenticator = new ConsoleAuthenticator(
-                uri, names(GridNetwork.advertised(host), uri.getPort()), keys, Clock.systemUTC());
+                uri, names(GridNetwork.advertised(host), uri.getPort()), keys, isPrivate, Clock.systemUTC());
         var metrics = new MetricsRoute(
                 new ScrapeAuthenticator(keys, metricsToken, host, listener.requiresTls()),
                 (scrape, who) -> GridMetrics.report(
@@ -83,7 +109,7 @@ public final class ConsoleServer implements AutoCloseable {
                 authenticator::login,
                 () -> new ConsoleHandler(authenticator, api, resources, publisher, metrics, workers));
         if (keys != null) {
-            spaceDirectory.announce(keys.member().name(), uri.getAuthority());
+            spaceDirectory.announce(keys.member().name(), uri.getAuthority(), Map.of());
         }
         return new ConsoleServer(listener, workers, publisher, authenticator);
     }

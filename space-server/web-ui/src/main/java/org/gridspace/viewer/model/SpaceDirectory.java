@@ -2,10 +2,14 @@ package org.gridspace.viewer.model;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.gridspace.client.SpaceClient;
 
 /** Locates the spaces, hosts and workers that the console shows. Thread-safe; methods may block. */
 public interface SpaceDirectory extends AutoCloseable {
+    /** The attribute of a console's registration that names its space, if it shows only one. */
+    String ONLY_SPACE = "space";
+
     /** Returns the names of the currently known spaces. */
     List<String> names();
 
@@ -37,7 +41,7 @@ public interface SpaceDirectory extends AutoCloseable {
     String commandOptions();
 
     /** Advertises the console's login address in the grid until this directory is closed. */
-    default void announce(String member, String address) {}
+    default void announce(String member, String address, Map<String, String> attributes) {}
 
     @Override
     void close();
