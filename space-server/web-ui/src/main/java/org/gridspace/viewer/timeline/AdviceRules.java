@@ -171,7 +171,7 @@ final class AdviceRules {
                 "The tasks are too small: a typical task runs for only " + format(median) + ".",
                 count(tasks) + " tasks have run for " + format(totals.computeMillis + totals.coldComputeMillis)
                         + " in total, in a job of " + format(timeline.position(details.writtenMillis()))
-                        + ". Short tasks travel in batches, but each is still serialized and tracked separately.",
+                        + ". Short tasks are batched, but each is still serialized and tracked separately.",
                 "Use map(elements, function) instead of one submit() for each element. It chooses the size of the tasks"
                         + " automatically."));
     }

@@ -3,7 +3,7 @@ package org.gridspace.viewer.timeline;
 import java.util.UUID;
 
 /**
- * What is known about a job apart from its task timings. The counts are the master's; unknown values are -1. Immutable.
+ * The state of a job, apart from its task timings. The counts are the master's; unknown values are -1. Immutable.
  *
  * @param job the job ID
  * @param name the display name

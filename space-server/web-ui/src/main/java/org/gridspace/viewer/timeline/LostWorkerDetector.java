@@ -16,7 +16,7 @@ final class LostWorkerDetector {
     /** The time within which a live worker reports that it has given a task back. */
     static final long GRACE_MILLIS = 3_000;
 
-    /** A task entry in the queue. Retries and second copies are other entries. */
+    /** A task entry in the queue. Retries and speculative attempts are other entries. */
     private record QueueEntry(int task, long queuedMillis) {}
 
     private LostWorkerDetector() {}

@@ -30,7 +30,7 @@ final class TimelineReader {
     private static final int MAX_DETAILS = 8;
     private static final int MAX_CHECKS = 32;
 
-    /** How much the time that a report states may differ from the time at which it reaches the space. */
+    /** The tolerated difference between the time that a report states and the time at which it reaches the space. */
     private static final long TOLERANCE_MILLIS = 5_000;
 
     /** The time after the end of a job from which on nothing changes. */

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.gridspace.job.TaskTiming;
 import org.gridspace.job.TimingReport;
 
-/** What one worker has reported about one job. Guarded by its {@link JobTimeline}. */
+/** The timings that one worker has reported for one job. Guarded by its {@link JobTimeline}. */
 final class WorkerTimeline {
     private static final int SHORT_ID = 8;
 
