@@ -40,13 +40,18 @@ export function labelWidth(width: number): number {
   return width < 600 ? 56 : 84;
 }
 
+export function laneCount(stream: Stream): number {
+  return stream.workers.reduce((sum, worker) => sum + worker.lanes.length, 0);
+}
+
 /** Arranges a view. Where the detailed bars do not cover the view, the coarse bars of the whole job fill in. */
 export function arrange(whole: Stream, detail: Stream | null, view: Span, width: number): Layout {
-  const laneCount: number = whole.workers.reduce((sum, worker) => sum + worker.lanes.length, 0);
-  const laneHeight: number = Math.max(4, Math.min(18, Math.floor(300 / Math.max(1, laneCount))));
+  const laneHeight: number = Math.max(4, Math.min(18, Math.floor(300 / Math.max(1, laneCount(whole)))));
   const usable: Stream | null = detail && suits(detail, view) ? detail : null;
   let top: number = 2;
-  const workers: StreamWorker[] = [...whole.workers].sort((one, other) => one.machine.localeCompare(other.machine));
+  const workers: StreamWorker[] = [...whole.workers].sort((one, other) =>
+    one.machine.localeCompare(other.machine, 'en', { numeric: true }),
+  );
   const rows: Row[] = workers.map((worker): Row => {
     const finer: StreamWorker | undefined = usable?.workers.find((each) => each.id === worker.id);
     const lanes: Lane[] = worker.lanes.map(({ slot, bars }, at): Lane => {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { ofJob } from '../lib/api';
   import { Poll } from '../lib/poll.svelte';
-  import { arrange, labelWidth, type Layout, scaled, within } from '../lib/stream-layout';
+  import { arrange, labelWidth, laneCount, type Layout, scaled, within } from '../lib/stream-layout';
   import { PHASES, type Span, type Stream } from '../lib/timings';
   import { count } from '../lib/words';
   import Icon from './Icon.svelte';
@@ -19,6 +19,8 @@
   const MINUTE: number = 60_000;
   /** The console merges bars that are narrower than this many pixels. */
   const NARROWEST_BAR: number = 3;
+  /** About as many bars as a browser without a GPU paints in a frame. With many slots, wider bars are merged too. */
+  const BARS_PER_FRAME: number = 6000;
 
   let card: HTMLElement | undefined = $state();
   let width: number = $state(0);
@@ -28,8 +30,12 @@
   let firstWorkers: number[] = $state.raw([0]);
   let detailQuery = $state<string | null>(null);
 
-  /** Rounded, so that resizing the window causes few requests. */
-  let pixels: number = $derived(50 * Math.max(1, Math.round((width - labelWidth(width)) / NARROWEST_BAR / 50)));
+  /** The resolution to request. Rounded, so that a resized window or a new worker rarely causes a request. */
+  let pixels: number = $derived.by((): number => {
+    const lanes: number = whole.latest ? laneCount(whole.latest) : 1;
+    const most: number = Math.min((width - labelWidth(width)) / NARROWEST_BAR, BARS_PER_FRAME / Math.max(1, lanes));
+    return 25 * Math.max(1, Math.round(most / 25));
+  });
   let path: string = $derived(ofJob(job, `/stream?pixels=${pixels}&firstWorker=${firstWorkers.at(-1)}`));
   const whole: Poll<Stream> = new Poll(
     () => (width > 0 ? path : null),
