@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.spi.ToolProvider;
-import org.gridspace.disk.Os;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -114,9 +111,9 @@ class ProgramSettingsIT {
     }
 
     private static List<String> outputOf(Path folder, String... args) throws Exception {
-        var program = new ProcessBuilder(
-                Os.java(Path.of(System.getProperty("java.home"))).toString(),
-                "-XX:TieredStopAtLevel=1",
+        ProcessBuilder program = JavaProgram.of(
+                JavaProgram.OWN_JDK,
+                classes + File.pathSeparator + System.getProperty("java.class.path"),
                 "-ea:shop...",
                 "-da:shop.Main$Quiet",
                 "-Xss64m",
@@ -129,19 +126,8 @@ class ProgramSettingsIT {
                 "-Djava.util.concurrent.ForkJoinPool.common.parallelism=5",
                 "-Duser.discount=20",
                 "-Djdk.shop=7",
-                "-cp",
-                classes + File.pathSeparator + System.getProperty("java.class.path"),
                 "shop.Main");
         program.command().addAll(List.of(args));
-        Path output = folder.resolve("output");
-        Process process = program.redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            process.destroyForcibly();
-        }
-        return Files.readAllLines(output, StandardCharsets.ISO_8859_1);
+        return JavaProgram.run(program, folder).lines();
     }
 }

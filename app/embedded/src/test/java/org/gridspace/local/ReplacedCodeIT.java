@@ -13,9 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.spi.ToolProvider;
-import org.gridspace.disk.Os;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
@@ -182,24 +180,16 @@ class ReplacedCodeIT {
     @Test
     void submit_linkOnTheClassPathRedirected_runsTheVersionThatTheProgramStartedWith() throws Exception {
         Path link = Files.createSymbolicLink(folder.resolve("current.jar"), jar(1));
-        Path output = folder.resolve("output");
-        Process program = new ProcessBuilder(
-                        Os.java(Path.of(System.getProperty("java.home"))).toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        link + File.pathSeparator + System.getProperty("java.class.path"),
-                        "Version",
-                        link.toString(),
-                        jar(2).toString(),
-                        local.uri())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(program.waitFor(3, TimeUnit.MINUTES)).isTrue();
-            assertThat(program.exitValue()).as(Files.readString(output)).isEqualTo(11);
-        } finally {
-            program.destroyForcibly();
-        }
+        ProcessBuilder program = JavaProgram.of(
+                JavaProgram.OWN_JDK,
+                link + File.pathSeparator + System.getProperty("java.class.path"),
+                "Version",
+                link.toString(),
+                jar(2).toString(),
+                local.uri());
+
+        JavaProgram.Result result = JavaProgram.run(program, folder);
+
+        assertThat(result.exitCode()).as("%s", result.lines()).isEqualTo(11);
     }
 }

@@ -41,15 +41,15 @@ class UnusualMachineIT {
         Os.setMode(root, "rwxr-xr-x");
         Path temporary = Os.setMode(Files.createDirectory(root.resolve("tmp")), "rwxr-xr-x");
         Path closed = Os.setMode(Files.createDirectory(root.resolve("closed")), "rwx------");
-        ProcessBuilder program = program(
-                        Path.of(System.getProperty("java.home")),
+        ProcessBuilder program = JavaProgram.of(
+                        JavaProgram.OWN_JDK,
                         System.getProperty("java.class.path"),
                         "-Djava.io.tmpdir=" + temporary,
                         "-Xlog:class+load:file=" + root.resolve("classes"),
                         ClosedFolder.class.getName())
                 .directory(Files.createDirectory(closed.resolve("project")).toFile());
 
-        List<String> lines = outputOf(program);
+        List<String> lines = JavaProgram.run(program, root).lines();
 
         assertThat(lines).containsSubsequence("isolated true", "NoSuchFileException", "still isolated true");
         assertThat(lines).noneMatch(line -> line.contains("SEVERE"));
@@ -66,10 +66,9 @@ class UnusualMachineIT {
     @Test
     void local_jdkAndLibrariesInAPrivateFolder_isIsolatedWithoutAWarning() throws Exception {
         Path closed = Os.setMode(Files.createDirectory(root.resolve("closed")), "rwx------");
-        Path ownJdk = Path.of(System.getProperty("java.home"));
         Path jdk = Files.createDirectory(closed.resolve("jdk"));
         for (String part : List.of("bin", "conf", "lib", "release")) {
-            copy(ownJdk.resolve(part), jdk.resolve(part));
+            copy(JavaProgram.OWN_JDK.resolve(part), jdk.resolve(part));
         }
         var classPath = new StringJoiner(File.pathSeparator);
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
@@ -77,25 +76,25 @@ class UnusualMachineIT {
                     .resolve(Path.of(entry).getFileName());
             classPath.add(copy(Path.of(entry), library).toString());
         }
-        ProcessBuilder program = program(
+        ProcessBuilder program = JavaProgram.of(
                         jdk, classPath.toString(), "-Djava.io.tmpdir=" + closed, Isolation.class.getName())
                 .directory(closed.toFile());
 
-        assertThat(outputOf(program)).containsExactly("isolated true", "isolated false");
+        assertThat(JavaProgram.run(program, root).lines()).containsExactly("isolated true", "isolated false");
     }
 
     @Test
     void local_homeThatCannotBeWritten_runsTasksWithoutAWarning() throws Exception {
         Path home = Files.createFile(root.resolve("file")).resolve("home"); // not even root can create it
-        ProcessBuilder program = program(
-                Path.of(System.getProperty("java.home")),
+        ProcessBuilder program = JavaProgram.of(
+                JavaProgram.OWN_JDK,
                 System.getProperty("java.class.path"),
                 "-Duser.home=" + home,
                 Isolation.class.getName());
         program.environment().put("GRIDSPACE_DIR", home.resolve(".gridspace").toString());
         program.environment().put("XDG_CACHE_HOME", home.resolve(".cache").toString());
 
-        assertThat(outputOf(program)).containsExactly("isolated true", "isolated false");
+        assertThat(JavaProgram.run(program, root).lines()).containsExactly("isolated true", "isolated false");
     }
 
     @Test
@@ -133,27 +132,5 @@ class UnusualMachineIT {
             }
         }
         return to;
-    }
-
-    private static ProcessBuilder program(Path jdk, String classPath, String... arguments) {
-        var program = new ProcessBuilder(Os.java(jdk).toString(), "-XX:TieredStopAtLevel=1", "-cp", classPath);
-        program.command().addAll(List.of(arguments));
-        program.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")); // Java prints them
-        return program;
-    }
-
-    private List<String> outputOf(ProcessBuilder program) throws Exception {
-        Path output = root.resolve("output");
-        Process process = program.redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            process.destroyForcibly();
-        }
-        return Files.readAllLines(output).stream()
-                .filter(line -> !line.startsWith("SLF4J")) // the class path of the tests has no provider
-                .toList();
     }
 }
