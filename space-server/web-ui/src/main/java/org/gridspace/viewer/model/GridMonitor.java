@@ -152,7 +152,8 @@ public final class GridMonitor implements AutoCloseable {
         spaces.forEach((name, space) -> {
             SpaceJobs jobs = space.poller().jobs();
             SpaceOverview last = space.poller().overview();
-            if (jobs != null && jobs.hasOpenJobs() && last != null && last.awayMillis() < MISSED_MILLIS) {
+            boolean isMissed = jobs != null && jobs.hasOpenJobs() && !SpaceDirectory.isTemporary(name);
+            if (isMissed && last != null && last.awayMillis() < MISSED_MILLIS) {
                 names.add(name);
             }
         });

@@ -94,6 +94,15 @@ public record JobSummary(
 
     /** Returns this job as it is shown while its space does not respond. */
     JobSummary inUnreachableSpace() {
+        if (SpaceDirectory.isTemporary(space)) {
+            var gone = new JobVerdict(
+                    JobVerdict.MASTER_GONE,
+                    WaitDiagnosis.BAD,
+                    "The master is gone or suspended: the space that its program serves is not responding.",
+                    "The counts are those of the space's last response.",
+                    "If the program has died, start it again.");
+            return with(gone, List.of(), -1);
+        }
         var unknown = new JobVerdict(
                 JobVerdict.SPACE_UNREACHABLE,
                 WaitDiagnosis.BAD,

@@ -128,6 +128,15 @@ class JobExplainerTest {
     }
 
     @Test
+    void unreachableSpace_meansTheMasterOnlyIfThatServesIt() {
+        JobFindings job = job("render", "ada", 0, 2, 0);
+        assertThat(List.of(space("farm", job), space("run-" + UUID.randomUUID(), job)))
+                .map(space -> space.unfinished(List.of()).get(0).inUnreachableSpace())
+                .map(shown -> shown.verdict().cause())
+                .containsExactly(JobVerdict.SPACE_UNREACHABLE, JobVerdict.MASTER_GONE);
+    }
+
+    @Test
     void freeSlot_blamesNobody() {
         JobVerdict verdict = verdict(job("render", "ada", 0, 0, LONG), job("mine", "ken", 0, 1, 0));
         assertThat(verdict.cause()).isEqualTo(JobVerdict.WAITING);
