@@ -41,7 +41,6 @@ public final class SoakMasterProgram {
     private long[] table = {};
     private int submitted;
     private int received;
-    private int repeated;
     private long lastResultNanos;
     private long longestPauseNanos;
 
@@ -86,8 +85,8 @@ public final class SoakMasterProgram {
         job.close();
         grid.close();
         return "The answer " + ledger.answer(submitted, reportedDone.get()) + " is right. Each of " + submitted
-                + " tasks counted once, and " + repeated + " needed several attempts. The longest time without a"
-                + " result was " + TimeUnit.NANOSECONDS.toSeconds(longestPauseNanos) + " s.";
+                + " tasks counted once. The longest time without a result was "
+                + TimeUnit.NANOSECONDS.toSeconds(longestPauseNanos) + " s.";
     }
 
     /** Keeps the job busy until the given number of workers have each finished a task that is submitted from now on. */
@@ -142,7 +141,6 @@ public final class SoakMasterProgram {
             longestPauseNanos = Math.max(longestPauseNanos, now - lastResultNanos);
             lastResultNanos = now;
             received++;
-            repeated += one.future().attempts() > 1 ? 1 : 0;
         }
         return one;
     }
