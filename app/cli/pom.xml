@@ -41,6 +41,8 @@
     <dependency><groupId>eu.maveniverse.maven.mima</groupId><artifactId>context</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>eu.maveniverse.maven.mima.runtime</groupId><artifactId>standalone-static</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-support</artifactId><scope>test</scope></dependency>
     <!-- The samples in the manual use this library. -->
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId><version>${commons-math.version}</version><scope>test</scope></dependency>
     <!-- Jimfs and Lucene let tests simulate the Windows rules for paths and for open files. -->

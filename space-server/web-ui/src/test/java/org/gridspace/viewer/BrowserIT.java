@@ -21,6 +21,7 @@ import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.testkit.Browser;
 import org.gridspace.viewer.http.ConsoleServer;
 import org.gridspace.viewer.model.SpaceOverview;
 import org.junit.jupiter.api.AfterAll;

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class SmallClassPath implements BeforeAllCallback, AfterAllCallback {
     private static final String PROPERTY = "java.class.path";
     private static final String ORIGINAL = System.getProperty(PROPERTY);
-    private static final Pattern LARGE =
-            Pattern.compile("\\b(archunit|byte-buddy|ecj|fastutil|guava|jcodec|lucene|netty|ratis)-.*\\.jar");
+    private static final Pattern LARGE = Pattern.compile(
+            "\\b(archunit|byte-buddy|ecj|fastutil|guava|jcodec|lucene|netty|opentelemetry|ratis|selenium)-.*\\.jar");
 
     /** Removes the large libraries from the system property. Call this from programs that are not test classes. */
     public static void apply() {

@@ -130,6 +130,18 @@ final class Launched implements AutoCloseable {
         return start(Path.of("").toAbsolutePath(), command, args);
     }
 
+    /**
+     * Starts a command on a simulated machine that has its own host name and shares this machine's network. Requires
+     * root.
+     */
+    static Launched gridspaceOnMachine(String name, Path folder, String... args) throws IOException {
+        Path hosts = Files.writeString(folder.resolve(name + ".hosts"), "127.0.0.1 localhost " + name + "\n");
+        String machine = "hostname " + name + " && mount --bind \"$0\" /etc/hosts && exec \"$@\"";
+        var command = new ArrayList<>(List.of("unshare", "--uts", "--mount", "sh", "-c", machine, hosts.toString()));
+        command.addAll(command(List.of(), WITH_TESTS, args));
+        return start(folder, command, args);
+    }
+
     private static Launched launch(Path folder, List<String> jvmOptions, String classPath, String... args) {
         return start(folder, command(jvmOptions, classPath, args), args);
     }

@@ -1,4 +1,4 @@
-package org.gridspace.viewer;
+package org.gridspace.testkit;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
