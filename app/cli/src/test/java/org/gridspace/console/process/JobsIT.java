@@ -134,6 +134,49 @@ class JobsIT {
         }
     }
 
+    @Test
+    void killedMasterAndKilledWorker_areNamedBeforeTheirLeasesEnd() throws Exception {
+        Path program = Files.writeString(folder.resolve("Sleeps.java"), """
+                import org.gridspace.grid.*;
+                public class Sleeps {
+                    public static void main(String[] args) throws Exception {
+                        try (Grid grid = Grid.connect(System.getProperty("gridspace.uri"))) {
+                            var options = JobOptions.builder().lease(java.time.Duration.ofHours(1)).build();
+                            grid.executor("sleeps", options).submit(() -> {
+                                new java.util.concurrent.CountDownLatch(1).await();
+                                return 0;
+                            }).get();
+                        }
+                    }
+                }
+                """);
+        try (Launched master = Launched.gridspace("run", program.toString(), "--space", "render", "--tracker", grid.trackerAddress())) {
+            await().atMost(PATIENCE).until(() -> job("jobs").path("submitted").asInt() == 1);
+            await().atMost(PATIENCE).until(() -> worker().path("busy").asInt() == 1);
+            assertThat(job("jobs").at("/verdict/cause").asText()).isEqualTo("running");
+            assertThat(gridspace("workers").out().get(1)).matches("[0-9a-f]{8} .* working +1 +1 .*");
+
+            master.process().descendants().forEach(ProcessHandle::destroyForcibly);
+            master.process().destroyForcibly().waitFor();
+        }
+        await().atMost(PATIENCE)
+                .until(() -> job("jobs").at("/verdict/cause").asText().equals("master-gone"));
+        assertThat(gridspace("stats").out().get(1)).startsWith("Job “sleeps”: The master is gone");
+
+        grid.workers().get(0).process().destroyForcibly().waitFor();
+        await().atMost(PATIENCE).until(() -> {
+            JsonNode worker = worker(); // the tracker may have dropped it on a very slow machine
+            return worker.isMissingNode() || worker.path("cause").asText().equals("silent");
+        });
+        assertThat(gridspace("cancel", "sleeps").out().get(0)).endsWith("sleeps was cancelled");
+    }
+
+    private JsonNode worker() throws Exception {
+        return new ObjectMapper()
+                .readTree(gridspace("workers", "--json").out().get(0))
+                .at("/workers/0");
+    }
+
     private Launched gridspace(String... args) throws InterruptedException {
         var all = new ArrayList<>(List.of(args));
         all.addAll(List.of("--tracker", grid.trackerAddress()));
