@@ -124,9 +124,13 @@ final class SandboxRuntimeClasses {
         for (Path place : places) {
             classes.collect(place, RUNTIME, CODEC);
         }
-        single.replaceAll(name -> name + SUFFIX);
+        List<String> prefixes = new ArrayList<>();
+        for (String name : single) {
+            prefixes.add(name + SUFFIX);
+            prefixes.add(name + "$$Function"); // the build turns the class's lambdas into classes
+        }
         for (Path place : others) {
-            classes.collect(place, List.of(), single);
+            classes.collect(place, List.of(), prefixes);
         }
         return classes;
     }
