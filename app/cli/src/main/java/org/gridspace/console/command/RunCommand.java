@@ -71,8 +71,8 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
 
     @Option(
             names = "--console",
-            description = "Print the address of a web console that shows the program's jobs and workers. Unless the"
-                    + " grid has a console, this command serves one on loopback, which on a terminal stays open"
+            description = "Print the address of a web console that shows the program's jobs and workers. Unless a"
+                    + " secured grid has a console, this command serves one on loopback, which on a terminal stays open"
                     + " after the program has ended until Enter is pressed. Default: off.")
     private boolean console;
 
@@ -100,7 +100,7 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
             Json.print(out(), begun.json());
         } else {
             out().println(begun.shortId() + " " + begun.name() + " is running in the background; its output goes to "
-                    + begun.output());
+                    + begun.output() + (console ? ", which also has the address of the console" : ""));
             out().flush();
         }
         return ExitCode.DONE.number();
