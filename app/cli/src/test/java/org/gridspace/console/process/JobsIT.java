@@ -150,7 +150,8 @@ class JobsIT {
                     }
                 }
                 """);
-        try (Launched master = Launched.gridspace("run", program.toString(), "--space", "render", "--tracker", grid.trackerAddress())) {
+        try (Launched master = Launched.gridspace(
+                "run", program.toString(), "--space", "render", "--tracker", grid.trackerAddress())) {
             await().atMost(PATIENCE).until(() -> job("jobs").path("submitted").asInt() == 1);
             await().atMost(PATIENCE).until(() -> worker().path("busy").asInt() == 1);
             assertThat(job("jobs").at("/verdict/cause").asText()).isEqualTo("running");
