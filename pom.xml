@@ -33,9 +33,9 @@
     <module>worker/daemon</module>
     <module>app/embedded</module>
     <module>examples</module>
+    <module>space-server/web-ui</module>
     <module>testing/benchmarks</module>
     <module>testing/simulation</module>
-    <module>space-server/web-ui</module>
     <module>app/cli</module>
     <module>testing/library-compat</module>
   </modules>

@@ -143,7 +143,7 @@ class GridspaceTest {
                 Arguments.of(
                         "bench --without blitz",
                         "gridspace bench: --without blitz: must be one of outrigger, outrigger-flat, redis, tcp,"
-                                + " gridspace, local, threads, hazelcast, ignite, dask, ray"),
+                                + " gridspace, local, watched, threads, hazelcast, ignite, dask, ray"),
                 Arguments.of("bench --size 0", "gridspace bench: --size 0.0: must be greater than 0 and at most 100"),
                 Arguments.of("read a", "gridspace read: missing CLASS"),
                 Arguments.of("read a C x", "gridspace read: 'x' is not of the form field=type:value"),

@@ -46,7 +46,8 @@ import picocli.CommandLine.Parameters;
                     + " it uses 200-byte payloads, loopback and an in-memory space. All processes stop when"
                     + " the command exits. Running all space rows takes about half an hour.",
             "The task rows measure tasks from submit to get on two workers, and check every result. They compare"
-                    + " Gridspace with Grid.local (local), a JDK thread pool (threads), Hazelcast 5.7.0 and Ignite"
+                    + " Gridspace with Grid.local (local), Gridspace while a console shows the job (watched),"
+                    + " a JDK thread pool (threads), Hazelcast 5.7.0 and Ignite"
                     + " 2.18.0, which are downloaded from your Maven repositories when needed, and Dask and Ray, if"
                     + " they are installed. One round of all task rows takes about a quarter of an hour.",
             "Without --check, the exit code is 0 even if a server was unavailable."
@@ -90,7 +91,7 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
             split = ",",
             description =
                     "Systems to skip, separated by commas: outrigger (both variants), outrigger-flat, redis, tcp,"
-                            + " gridspace (only in the task rows), local, threads, hazelcast, ignite, dask or ray. Default: none.")
+                            + " gridspace (only in the task rows), local, watched, threads, hazelcast, ignite, dask or ray. Default: none.")
     private List<String> without = new ArrayList<>();
 
     @Option(

@@ -53,6 +53,8 @@ final class GridspaceContestant implements Contestant {
         LOCAL,
         /** A space and two workers run as services. */
         SERVICES,
+        /** A {@link JobPageReader} watches the services. */
+        WATCHED,
         /** The services have credentials, and a {@link DelayProxy} separates the space from all other processes. */
         DISTANT
     }
@@ -94,6 +96,9 @@ final class GridspaceContestant implements Contestant {
         }
         for (ChildProcess worker : workers) {
             notes.accept("sandbox level of the Gridspace workers: " + worker.awaitReady(Session.START_TIMEOUT));
+        }
+        if (topology == Topology.WATCHED) {
+            session.start("console", service(session, GRID, "console", tracker)).awaitReady(Session.START_TIMEOUT);
         }
         return "jini://" + tracker + "/" + GRID;
     }

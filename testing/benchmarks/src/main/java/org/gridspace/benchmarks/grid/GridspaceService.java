@@ -3,7 +3,11 @@ package org.gridspace.benchmarks.grid;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
+import org.gridspace.keys.Identity;
+import org.gridspace.viewer.GridSpaceDirectory;
+import org.gridspace.viewer.http.ConsoleServer;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.benchmarks.process.Supervised;
@@ -32,10 +36,19 @@ public final class GridspaceService {
     /**
      * Runs a service. With the arguments {@code space DELAY_MILLIS}, it starts a tracker and a space, and prints the
      * tracker's address. With {@code worker TRACKER}, it starts a worker with one slot, and prints its sandbox level.
+     * With {@code console TRACKER}, it starts a console, prints its address, and keeps reading the pages of jobs.
      */
     public static void main(String[] args) throws Exception {
         PrintStream out = System.out;
         Supervised.exitOnEndOfInput(out);
+        if (args[0].equals("console")) {
+            var spaces = new GridSpaceDirectory(GridNetwork.loopback(TrackerAddress.parse(args[1])));
+            URI console = ConsoleServer.start(GridNetwork.LOOPBACK, 0, spaces, Identity.ANONYMOUS).uri();
+            var page = new JobPageReader(console);
+            page.refresh();
+            out.println("@ready " + console);
+            page.keepRefreshing();
+        }
         String ready = args[0].equals("space")
                 ? startSpace(Duration.ofMillis(Long.parseLong(args[1])))
                 : startWorker(TrackerAddress.parse(args[1]));

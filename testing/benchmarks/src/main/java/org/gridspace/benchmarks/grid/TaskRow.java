@@ -114,6 +114,9 @@ public enum TaskRow {
 
     /** Returns whether the row is measured for a system. */
     boolean appliesTo(PeerName system) {
+        if (system == PeerName.WATCHED) {
+            return this == TRIVIAL || this == ONE_MILLI || this == TEN_MILLIS;
+        }
         return switch (this) {
             case START -> system != PeerName.LOCAL; // the column of Gridspace shows Grid.local
             case NEW_PROGRAM -> system != PeerName.LOCAL && system != PeerName.THREADS;

@@ -22,6 +22,8 @@ public enum PeerName {
     RAFT("bare raft"),
     /** Gridspace with {@code Grid.local} instead of separate services. */
     LOCAL("local"),
+    /** Gridspace with a console whose job page is open. */
+    WATCHED("watched"),
     /** A JDK thread pool. */
     THREADS("threads"),
     /** Hazelcast's executor service. */
