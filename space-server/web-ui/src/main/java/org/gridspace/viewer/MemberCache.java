@@ -14,7 +14,7 @@ import org.gridspace.discovery.FoundMember;
 final class MemberCache {
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** How long callers wait for a query before they use the previous list. */
+    /** The time that callers wait for a query before they use the previous list. */
     private static final long WAIT_MILLIS = 500;
 
     private final Supplier<List<FoundMember>> trackers;

@@ -56,7 +56,7 @@ public record Browser(ChromeDriver driver) implements AutoCloseable {
         return new Browser(new ChromeDriver(service, options));
     }
 
-    /** Loads a page anew, even if only the fragment of its address differs from that of the current page. */
+    /** Reloads a page, even if only the fragment of its address differs from that of the current page. */
     public void open(String address) {
         driver.get("about:blank");
         driver.get(address);

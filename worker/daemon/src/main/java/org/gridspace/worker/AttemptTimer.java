@@ -46,7 +46,7 @@ final class AttemptTimer {
     private long cpuAtStartNanos;
     private @Nullable CompletableFuture<Ending> commit;
 
-    /** What the slot is doing. */
+    /** The slot's current activity. */
     enum Phase {
         PROCESS,
         RUN,

@@ -28,7 +28,7 @@ final class GridApi {
     private static final int MAX_ENDED_JOBS = 10;
     private static final int MAX_LISTED_JOBS = 500;
 
-    /** How long masters leave the status of an ended job in its space. */
+    /** The time for which masters leave the status of an ended job in its space. */
     private static final long JOBS_KEPT_MILLIS = 3_600_000;
 
     private final GridMonitor monitor;

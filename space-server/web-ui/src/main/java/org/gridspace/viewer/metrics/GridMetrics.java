@@ -13,7 +13,7 @@ import org.gridspace.viewer.model.WorkerSummary;
 
 /** Reports a whole grid from the console's cached view of it. Stateless. */
 public final class GridMetrics {
-    /** How much longer than a page a scrape waits for a busy space. Prometheus gives up after ten seconds. */
+    /** The extra time that a scrape waits for a busy space, compared with a page. Prometheus gives up after ten seconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private static final String BAD = "bad";

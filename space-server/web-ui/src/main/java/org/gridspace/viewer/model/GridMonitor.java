@@ -29,19 +29,19 @@ import org.jspecify.annotations.Nullable;
  * problem. Thread-safe.
  */
 public final class GridMonitor implements AutoCloseable {
-    /** How long a worker stays in the view after it has gone. */
+    /** The time for which a worker stays in the view after it has gone. */
     public static final long GONE_KEPT_MILLIS = WorkerRoster.GONE_KEPT_MILLIS;
 
     private static final Logger LOG = System.getLogger(GridMonitor.class.getName());
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    /** How long a view is shared. It is just under a second, so that a page that asks once a second gets each view. */
+    /** The lifetime of a view. It is just under a second, so that a page that asks once a second gets each view. */
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(950);
 
     private static final long SLOW_TRACKER_MILLIS = 5_000;
     private static final long EVICTION_MILLIS = 3_600_000;
 
-    /** How long an unlisted space with open jobs stays in the view. By default, masters wait that long for it. */
+    /** The time for which an unlisted space with open jobs stays in the view. By default, masters wait that long for it. */
     private static final long MISSED_MILLIS = 900_000;
 
     private static final Comparator<JobSummary> JOB_ORDER = Comparator.comparing((JobSummary job) -> !job.isOpen())
@@ -59,7 +59,7 @@ public final class GridMonitor implements AutoCloseable {
     private @Nullable CompletableFuture<GridOverview> latest; // guarded by this, as is the next field
     private long refreshedNanos;
 
-    /** What the trackers list. */
+    /** The latest listing from the trackers. */
     private record Listing(List<String> spaces, List<GridWorker> workers, boolean isCurrent) {}
 
     /** Creates a monitor that gives no advice. The caller remains responsible for closing the directory. */

@@ -16,7 +16,7 @@ final class GridProblems {
             "",
             "");
 
-    /** How long a worker that has fallen silent counts as a problem. */
+    /** The time for which a worker that has fallen silent counts as a problem. */
     private static final long SILENT_MILLIS = 600_000;
 
     private static final int MAX_OF_A_KIND = 5;

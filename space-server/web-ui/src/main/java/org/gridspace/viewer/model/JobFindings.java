@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one poll of a space has found out about a job. Times are in milliseconds, and -1 if unknown. Immutable.
+ * The state of a job at one poll of its space. Times are in milliseconds, and -1 if unknown. Immutable.
  *
  * @param spec the job's entry, or null if it is no longer in the space
  * @param status the master's last report, or null if there is none

@@ -10,7 +10,7 @@ import org.gridspace.job.SandboxDemand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the entry of an open job states. Immutable.
+ * The content of an open job's entry. Immutable.
  *
  * @param writtenMillis when that entry was written, in space time; 0 if unknown
  * @param owner the owner to whom workers charge the job

@@ -22,7 +22,7 @@ final class SpaceAlerts {
     private static final int MAX_WAIT_ALERTS = 5;
     private static final int MAX_JOB_ALERTS = 10;
 
-    /** How long a lost job counts as a problem. */
+    /** The time for which a lost job counts as a problem. */
     private static final long LOST_JOB_MILLIS = 600_000;
 
     private SpaceAlerts() {}

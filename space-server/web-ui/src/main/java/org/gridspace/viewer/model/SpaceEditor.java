@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * requests, transactions and jobs. If a change is not made, the exception explains why. Thread-safe; methods block.
  */
 public final class SpaceEditor {
-    /** How long a master has to cancel its job itself. */
+    /** The time that a master is given to cancel its job itself. */
     private static final Duration MASTER_TIMEOUT = Duration.ofSeconds(5);
 
     private final SpacePoller sight;

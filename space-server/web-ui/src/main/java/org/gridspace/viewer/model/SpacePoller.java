@@ -29,7 +29,7 @@ public final class SpacePoller implements AutoCloseable {
     private static final long SHORT_WAIT_MILLIS = 500;
     private static final int MAX_ROUNDS = 64;
 
-    /** How long those who ask once a second share a poll. It is under a second because their timers are not exact. */
+    /** The lifetime of a poll's result. It is under a second because the callers' timers are not exact. */
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
     /** The interval at which a space that does not respond is looked up again, in case it has been replaced. */

@@ -21,7 +21,7 @@ final class SpaceSessions {
     private final boolean isEveryoneNamed;
     private final long nowMillis;
 
-    /** What the sessions show about a process. */
+    /** The state of a process, as its sessions show it. */
     enum Presence {
         /** It has a connection. */
         CONNECTED,

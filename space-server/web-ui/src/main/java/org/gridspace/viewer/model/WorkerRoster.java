@@ -34,7 +34,7 @@ final class WorkerRoster {
 
         long sessionUntil;
 
-        /** How its sessions have ended: as in {@link WorkerSummary#cause}, or empty if they have not. */
+        /** The way in which its sessions have ended: as in {@link WorkerSummary#cause}, or empty if they have not. */
         String end = "";
 
         Known(GridWorker worker, long now) {
