@@ -43,6 +43,15 @@ class BenchTasksIT {
                 .containsPattern("stream, sandbox of worker-2, peak MB +[0-9]");
     }
 
+    @Test
+    void bench_withAConsole_measuresTheWatchedGrid() throws Exception {
+        String[] arguments = {"bench", "10ms", "--quick", "--size=0.01", "--with=watched"};
+        try (Launched run = Launched.gridspaceIn(folder, List.of(ShortLivedJvm.SANDBOXES), arguments)) {
+            assertThat(run.awaitExit(Launched.LONGEST)).as("%s", run.err()).isZero();
+            assertThat(String.join("\n", run.out())).contains("watched").containsPattern("(?m)^10ms, .*  [0-9]");
+        }
+    }
+
     /** Returns the report, after checking that it and the JSON file have the values of each row. */
     private String bench(String... rows) throws Exception {
         Path json = folder.resolve("results.json");
