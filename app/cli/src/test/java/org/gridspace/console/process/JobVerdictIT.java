@@ -234,6 +234,7 @@ class JobVerdictIT {
     /** A task of a known duration that needs no processor. */
     private record Nap(long millis) implements GridCallable<Long> {
         @Override
+        @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the sleep is the task's work
         public Long call() throws InterruptedException {
             Thread.sleep(millis);
             return millis;
