@@ -5,14 +5,12 @@ import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
-import org.gridspace.keys.Identity;
-import org.gridspace.viewer.GridSpaceDirectory;
-import org.gridspace.viewer.http.ConsoleServer;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.benchmarks.process.Supervised;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.keys.Identity;
 import org.gridspace.policy.PolicyLocator;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.server.host.SpaceHost;
@@ -20,6 +18,8 @@ import org.gridspace.server.host.SpaceHostConfig;
 import org.gridspace.server.host.SpaceNameTakenException;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
+import org.gridspace.viewer.GridSpaceDirectory;
+import org.gridspace.viewer.http.ConsoleServer;
 import org.gridspace.vocabulary.HostPort;
 import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
@@ -43,7 +43,8 @@ public final class GridspaceService {
         Supervised.exitOnEndOfInput(out);
         if (args[0].equals("console")) {
             var spaces = new GridSpaceDirectory(GridNetwork.loopback(TrackerAddress.parse(args[1])));
-            URI console = ConsoleServer.start(GridNetwork.LOOPBACK, 0, spaces, Identity.ANONYMOUS).uri();
+            URI console = ConsoleServer.start(GridNetwork.LOOPBACK, 0, spaces, Identity.ANONYMOUS)
+                    .uri();
             var page = new JobPageReader(console);
             page.refresh();
             out.println("@ready " + console);

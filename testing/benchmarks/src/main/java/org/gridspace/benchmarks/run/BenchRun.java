@@ -70,7 +70,9 @@ public final class BenchRun {
             results.addAll(measured);
             targets.addAll(taskTargets);
             save(results, targets);
-            if (measured.hasFailed(PeerName.GRIDSPACE) || measured.hasFailed(PeerName.LOCAL) || measured.hasFailed(PeerName.WATCHED)) {
+            if (measured.hasFailed(PeerName.GRIDSPACE)
+                    || measured.hasFailed(PeerName.LOCAL)
+                    || measured.hasFailed(PeerName.WATCHED)) {
                 return false; // even if other rounds have met the targets
             }
         }

@@ -24,7 +24,10 @@ class TaskBenchmarkTest {
             throw new IllegalArgumentException("cannot find " + coordinates.get(0));
         });
         BenchmarkResults measured = new TaskBenchmark(options, line -> {})
-                .run(List.of(TaskRow.TRIVIAL), Set.of(PeerName.GRIDSPACE, PeerName.LOCAL, PeerName.WATCHED, PeerName.THREADS), 1);
+                .run(
+                        List.of(TaskRow.TRIVIAL),
+                        Set.of(PeerName.GRIDSPACE, PeerName.LOCAL, PeerName.WATCHED, PeerName.THREADS),
+                        1);
         assertThat(measured.metrics()).isEmpty();
         assertThat(measured.notes())
                 .satisfiesExactly(
