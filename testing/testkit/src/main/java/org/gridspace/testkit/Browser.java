@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
@@ -84,8 +85,9 @@ public record Browser(ChromeDriver driver) implements AutoCloseable {
 
     /** Returns by how many pixels the content is wider than the window. */
     public long overflowPixels() {
-        return (Long) driver.executeScript("return Math.max(...[...document.querySelectorAll('html, .page')]"
+        Object pixels = driver.executeScript("return Math.max(...[...document.querySelectorAll('html, .page')]"
                 + ".map(each => each.scrollWidth - each.clientWidth))");
+        return (Long) Objects.requireNonNull(pixels);
     }
 
     /** Returns the accessibility violations that axe-core finds. */
@@ -96,7 +98,7 @@ public record Browser(ChromeDriver driver) implements AutoCloseable {
         Object found = driver.executeAsyncScript(
                 "const done = arguments[0]; axe.run().then(r => done(r.violations.flatMap(v => v.nodes.map(n => "
                         + "({rule: v.id, place: n.target.join(' '), why: n.failureSummary})))))");
-        return ((List<?>) found).stream().map(String::valueOf).toList();
+        return ((List<?>) Objects.requireNonNull(found)).stream().map(String::valueOf).toList();
     }
 
     @Override
