@@ -98,7 +98,8 @@ public record Browser(ChromeDriver driver) implements AutoCloseable {
         Object found = driver.executeAsyncScript(
                 "const done = arguments[0]; axe.run().then(r => done(r.violations.flatMap(v => v.nodes.map(n => "
                         + "({rule: v.id, place: n.target.join(' '), why: n.failureSummary})))))");
-        return ((List<?>) Objects.requireNonNull(found)).stream().map(String::valueOf).toList();
+        return ((List<?>) Objects.requireNonNull(found))
+                .stream().map(String::valueOf).toList();
     }
 
     @Override
