@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Stack;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.program.UserProgram;
@@ -18,7 +19,10 @@ import org.gridspace.local.console.ConsoleStay;
 import org.gridspace.local.console.LocalConsole;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,11 +41,16 @@ import picocli.CommandLine.Parameters;
                     + " Grid.connect(System.getProperty(\"gridspace.uri\")). That property refers to the"
                     + " grid given by --tracker or found on this network. If no grid is found, a"
                     + " temporary grid with two workers is started on this machine.",
-            "Options of this command are recognized anywhere in ARGS. Put -- before"
+            "Options of this command other than --console are recognized anywhere in ARGS. Put -- before"
                     + " program arguments that look like these options."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class RunCommand extends BaseCommand implements ExampleRunningCommand {
+    private static final String CONSOLE = "--console";
+
+    /** Hides an argument of the program from the parser. No real argument can contain this character. */
+    private static final String ESCAPE = "\0";
+
     @Mixin
     private LookupOptions network;
 
@@ -70,14 +79,33 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
     private boolean detach;
 
     @Option(
-            names = "--console",
+            names = CONSOLE,
+            preprocessor = BeforeProgramOnly.class,
             description = "Print the address of a web console that shows the program's jobs and workers. Unless a"
                     + " secured grid has a console, this command serves one on loopback, which on a terminal stays open"
                     + " after the program has ended until Enter is pressed. Default: off.")
     private boolean console;
 
+    /** Leaves {@code --console} after the name of a user's program to that program, as earlier releases did. */
+    static final class BeforeProgramOnly implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+            String program = ((RunCommand) command.userObject()).program;
+            if (program == null || Example.find(program).isPresent()) {
+                return false;
+            }
+            rest.push(ESCAPE + CONSOLE + ("=".equals(info.get("separator")) ? "=" + rest.pop() : ""));
+            return true;
+        }
+    }
+
     @Override
     public Integer call() throws Exception {
+        if (!console && args.contains(ESCAPE + CONSOLE)) {
+            err().println("gridspace run: passing --console to the program; for a web console, put it before " + program);
+            err().flush();
+        }
+        args.replaceAll(argument -> argument.replace(ESCAPE, ""));
         if (UsageErrors.validate(LocalConsole::requestedPort) == ConsoleProvider.NO_PORT && console) {
             System.setProperty(LocalConsole.PROPERTY, "true"); // for the program's own call to Grid.local
         }

@@ -122,6 +122,19 @@ class LocalConsoleIT {
     }
 
     @Test
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the test reads the output
+    void run_consoleAfterTheProgram_isStillAnArgumentOfTheProgram() throws Exception {
+        Files.writeString(
+                folder.resolve("Echo.java"),
+                "class Echo { public static void main(String[] all) { System.out.println(String.join(\"|\", all)); } }");
+        try (Launched run = gridspace("run Echo.java --console a --console=plain b")) {
+            assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isZero();
+            assertThat(run.out()).containsExactly("--console|a|--console=plain|b");
+            assertThat(run.err()).singleElement().asString().endsWith("put it before Echo.java");
+        }
+    }
+
+    @Test
     void run_runningGridWithoutAConsole_servesOneAndDoesNotHoldAScript() throws Exception {
         try (var grid = new HandmadeGrid(folder, 1);
                 Launched run =
