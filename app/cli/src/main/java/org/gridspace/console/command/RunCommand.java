@@ -102,7 +102,8 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
     @Override
     public Integer call() throws Exception {
         if (!console && args.contains(ESCAPE + CONSOLE)) {
-            err().println("gridspace run: passing --console to the program; for a web console, put it before " + program);
+            err().println("gridspace run: passing --console to the program; for a web console, put it before "
+                    + program);
             err().flush();
         }
         args.replaceAll(argument -> argument.replace(ESCAPE, ""));
