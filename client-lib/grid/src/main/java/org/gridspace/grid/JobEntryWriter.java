@@ -24,6 +24,7 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.Scheduling;
 import org.gridspace.vocabulary.ChunkHash;
+import org.gridspace.vocabulary.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +67,11 @@ final class JobEntryWriter {
                 job,
                 connection.get().client(),
                 session.timer(),
-                session.space().isIndependent() ? context.outage()::report : null);
+                session.space().isIndependent() ? context.outage()::report : null,
+                new FullDiskWait(
+                        () -> context.taskCounts().submitted() > 1 && !context.outage().isClosed(),
+                        context::print,
+                        Timeout.SPACE_OUTAGE.nanos()));
         this.large = new LargeValueRegistry(inputs::storeCaptured);
         this.published = captured(null);
         var uploader = new ClassPathUploader(inputs, session.classPathCache(), PrivateFolders.ofUser());

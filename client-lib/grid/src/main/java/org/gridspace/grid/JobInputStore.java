@@ -20,6 +20,7 @@ import org.gridspace.client.piece.ChunkRejectedException;
 import org.gridspace.client.piece.FolderArchiver;
 import org.gridspace.code.BlobStore;
 import org.gridspace.code.CountedBlob;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
@@ -37,10 +38,16 @@ final class JobInputStore implements AutoCloseable {
     private final boolean inProcess;
 
     private final RetainedBlobs blobs;
+    private final @Nullable FullDiskWait fullDisk;
 
-    /** Creates the store for one job. See {@link RetainedBlobs} for the parameters. */
+    /**
+     * Creates the store for one job. See {@link RetainedBlobs} for the other parameters.
+     *
+     * @param fullDisk null if uploads fail at once when a host's disk is full
+     */
     JobInputStore(
-            UUID job, SpaceClient client, ScheduledExecutorService timer, @Nullable Consumer<Throwable> onOutage) {
+            UUID job, SpaceClient client, ScheduledExecutorService timer, @Nullable Consumer<Throwable> onOutage, @Nullable FullDiskWait fullDisk) {
+        this.fullDisk = fullDisk;
         this.job = job;
         this.inProcess = client.isNear();
         this.blobs = new RetainedBlobs(job, client, timer, onOutage);
@@ -91,13 +98,35 @@ final class JobInputStore implements AutoCloseable {
 
     private RetainedBlobs.Blob store(String what, ContentWriter writing, @Nullable ContentWriter files) {
         try {
-            return blobs.store(what, writing, files);
+            return upload(() -> blobs.store(what, writing, files));
         } catch (ProtocolException | ChunkRejectedException e) {
             throw rejected(what, e);
         } catch (FileSystemException e) {
             throw new IllegalArgumentException(what + " cannot be read: " + e, e);
         } catch (IOException e) {
             throw new GridUnavailable(what + " cannot be uploaded to the space: " + e.getMessage(), e);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Upload<T> {
+        T run() throws IOException;
+    }
+
+    /** Repeats an upload that was rejected because a host's disk was full. */
+    private <T> T upload(Upload<T> upload) throws IOException {
+        long startNanos = System.nanoTime();
+        for (int rejections = 1; ; rejections++) {
+            try {
+                return upload.run();
+            } catch (ChunkRejectedException e) {
+                String reason = DeathCertificate.cleaned(String.valueOf(e.getMessage()), DeathCertificate.MAX_LINE);
+                if (fullDisk == null
+                        || RequestRefused.denialOf(e) != null
+                        || !fullDisk.await(blobs::isDiskFull, reason, rejections, startNanos)) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -165,7 +194,10 @@ final class JobInputStore implements AutoCloseable {
      */
     void restore(SpaceClient client, boolean mayHaveLostAll) throws IOException {
         try {
-            blobs.restore(client, mayHaveLostAll);
+            upload(() -> {
+                blobs.restore(client, mayHaveLostAll);
+                return true;
+            });
         } catch (ProtocolException | ChunkRejectedException e) {
             throw rejected("the data of the job cannot be uploaded again", e);
         }

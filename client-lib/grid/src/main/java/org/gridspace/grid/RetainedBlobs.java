@@ -4,6 +4,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ProtocolException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -189,6 +190,20 @@ final class RetainedBlobs implements AutoCloseable {
             isSuspended = true;
             onOutage.accept(e);
             return null;
+        }
+    }
+
+    /** Returns whether the hosts reject even a few new bytes. Returns false during an outage. */
+    boolean isDiskFull() {
+        Hosts to = hosts();
+        byte[] unique = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
+        try {
+            if (to != null) {
+                drop(write(out -> out.write(unique), to.pieces().store()), to);
+            }
+            return false;
+        } catch (IOException e) {
+            return e instanceof ChunkRejectedException;
         }
     }
 

@@ -217,7 +217,7 @@ class OutboundBytesTest {
             this.program = program;
             Path home = folder.toRealPath().resolve("home");
             var uploader = new ClassPathUploader(
-                    new JobInputStore(UUID.randomUUID(), client, timer, null),
+                    new JobInputStore(UUID.randomUUID(), client, timer, null, null),
                     new UploadedClassPathCache(new ClassPathHashCache(folder.resolve("cache"))),
                     new PrivateFolders(List.of(home.resolve("gridspace")), home, home));
             publisher = new ClassPathPublisher(uploader, options, false, key);
