@@ -69,7 +69,8 @@ final class JobEntryWriter {
                 session.timer(),
                 session.space().isIndependent() ? context.outage()::report : null,
                 new FullDiskWait(
-                        () -> context.taskCounts().submitted() > 1 && !context.outage().isClosed(),
+                        () -> context.taskCounts().submitted() > 1
+                                && !context.outage().isClosed(),
                         context::print,
                         Timeout.SPACE_OUTAGE.nanos()));
         this.large = new LargeValueRegistry(inputs::storeCaptured);

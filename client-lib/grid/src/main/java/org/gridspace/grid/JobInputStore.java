@@ -46,7 +46,11 @@ final class JobInputStore implements AutoCloseable {
      * @param fullDisk null if uploads fail at once when a host's disk is full
      */
     JobInputStore(
-            UUID job, SpaceClient client, ScheduledExecutorService timer, @Nullable Consumer<Throwable> onOutage, @Nullable FullDiskWait fullDisk) {
+            UUID job,
+            SpaceClient client,
+            ScheduledExecutorService timer,
+            @Nullable Consumer<Throwable> onOutage,
+            @Nullable FullDiskWait fullDisk) {
         this.fullDisk = fullDisk;
         this.job = job;
         this.inProcess = client.isNear();
