@@ -96,6 +96,9 @@ class TrackerAdminTest {
             join.addLookupLocators(new LookupLocator[] {locator(other)});
             await().atMost(PATIENCE).until(() -> trackersIn(there, new Comment("on the shelf")) == 1);
             assertThat(join.getLookupLocators()).containsExactly(locator(other));
+            // Reggie cancels only a lease that it has received. A later change shows that it has.
+            join.addLookupAttributes(new Entry[] {new Comment("leaving")});
+            await().atMost(PATIENCE).until(() -> trackersIn(there, new Comment("leaving")) == 1);
             join.removeLookupLocators(new LookupLocator[] {locator(other)});
             await().atMost(PATIENCE).until(() -> trackersIn(there) == 1);
         }

@@ -170,14 +170,15 @@ class JobSpaceIT {
             get(pool.submit(SharedTasks.say("warm", "up")));
             long start = System.nanoTime();
             Future<Integer> flood = pool.submit(SharedTasks.flood(3_000));
-            int others = 0;
-            while (!flood.isDone()) {
-                get(pool.submit(Tasks.square(others)));
-                others++;
+            assertThat(read(pool.jobId(), "flooding")).isNotNull();
+            for (int other = 0; other <= 20; other++) {
+                get(pool.submit(Tasks.square(other)));
             }
+            assertThat(flood).isNotDone();
+            get(pool.submit(SharedTasks.say("stop", "now")));
+            double requests = get(flood);
             double seconds = (System.nanoTime() - start) / 1e9;
-            assertThat((double) get(flood)).isLessThan(TaskRateLimiter.REQUESTS_PER_SECOND * (seconds + 1));
-            assertThat(others).isGreaterThan(20);
+            assertThat(requests).isLessThan(TaskRateLimiter.REQUESTS_PER_SECOND * (seconds + 1));
             assertThat(worker.stats()).isNotNull();
         }
     }

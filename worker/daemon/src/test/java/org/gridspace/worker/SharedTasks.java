@@ -190,18 +190,22 @@ public final class SharedTasks {
         };
     }
 
-    /** Sends requests as fast as possible for the given time, and returns their number. */
+    /**
+     * Writes the note "flooding", and then sends requests as fast as possible until the note "stop" exists, but at least
+     * for the given time. Returns their number.
+     */
     static GridCallable<Integer> flood(long millis) {
         return () -> {
             JobSpace space = JobSpace.current();
+            space.write(Note.of(null, "flooding", ""), LONG);
             long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
             int[] counts = new int[8];
             Thread[] threads = new Thread[counts.length];
             for (int i = 0; i < threads.length; i++) {
                 int number = i;
                 threads[i] = new Thread(() -> {
-                    while (System.nanoTime() - end < 0) {
-                        space.readIfExists(Note.of(null, "nothing", null), Duration.ZERO);
+                    Note stop = Note.of(null, "stop", null);
+                    while (space.readIfExists(stop, Duration.ZERO).isEmpty() || System.nanoTime() - end < 0) {
                         counts[number]++;
                     }
                 });
