@@ -1,5 +1,6 @@
 package org.gridspace.tracker;
 
+import com.sun.jini.discovery.UnicastResponse;
 import com.sun.jini.discovery.UnicastSocketTimeout;
 import com.sun.jini.reggie.EmbeddedRegistrar;
 import java.io.IOException;
@@ -100,6 +101,7 @@ final class LookupService implements EmbeddedRegistrar.Administered {
     /**
      * Starts the lookup service.
      *
+     * @param calls the endpoint on which the service is exported
      * @param registrations the directory in which registrations are stored, or null to keep them in memory
      * @param http the base URI of the tracker's HTTP server, or null if there is none
      * @param check the reference to the tracker's {@link RemoteCheck}
@@ -108,6 +110,7 @@ final class LookupService implements EmbeddedRegistrar.Administered {
     static LookupService start(
             TrackerConfig config,
             TrackerSockets sockets,
+            SessionCalls calls,
             @Nullable Path registrations,
             @Nullable URI http,
             String check,
@@ -115,7 +118,7 @@ final class LookupService implements EmbeddedRegistrar.Administered {
             throws IOException {
         var service = new LookupService(config.host(), sockets, http, check, destroyed);
         EmbeddedRegistrar reggie = EmbeddedRegistrar.start(
-                settings(config, sockets, registrations),
+                settings(config, sockets, calls, registrations),
                 registrations != null,
                 service,
                 new MemberRegistrationPolicy(config.identity().credentials()));
@@ -126,14 +129,15 @@ final class LookupService implements EmbeddedRegistrar.Administered {
     }
 
     private static RiverConfiguration settings(
-            TrackerConfig config, TrackerSockets sockets, @Nullable Path registrations) throws IOException {
+            TrackerConfig config, TrackerSockets sockets, SessionCalls calls, @Nullable Path registrations)
+            throws IOException {
         String host = GridNetwork.advertised(config.host());
         NetworkInterface nic = NetworkInterface.getByInetAddress(InetAddress.getByName(host));
         InvocationConstraint discoveryTimeout = new UnicastSocketTimeout(DISCOVERY_MILLIS);
         Map<String, Object> entries = new HashMap<>();
         entries.put(
                 REGGIE + "serverExporter",
-                JeriExport.on(config.host(), "notify"::equals, LookupService::requireAllowed, config.identity()));
+                JeriExport.on(calls, LookupService::takesStubs, LookupService::requireAllowed, config.identity()));
         // Share one lambda: Java 17 crashes when it archives two equal ones for an interface compiled for
         // Java 5.
         ProxyPreparer guarding = listener -> guarded(listener, config.identity());
@@ -160,6 +164,11 @@ final class LookupService implements EmbeddedRegistrar.Administered {
             entries.put(REGGIE + "persistenceDirectory", registrations.toString());
         }
         return new RiverConfiguration(entries);
+    }
+
+    /** Reading an RMI stub calls the stub's process, for which the few threads that serve sessions must not wait. */
+    private static boolean takesStubs(String method) {
+        return method.equals("notify") && !SessionCalls.isServingOne();
     }
 
     private static void requireAllowed(Member member, String method) {
@@ -234,7 +243,16 @@ final class LookupService implements EmbeddedRegistrar.Administered {
 
     /** Returns the proxy that clients use. */
     ServiceRegistrar registrar() throws IOException {
-        return Objects.requireNonNull(reggie).registrar();
+        return reggie().registrar();
+    }
+
+    EmbeddedRegistrar reggie() {
+        return Objects.requireNonNull(reggie);
+    }
+
+    /** Returns the current answer to unicast discovery. */
+    UnicastResponse response() throws IOException {
+        return new UnicastResponse(host, sockets.port(), reggie().groups(), registrar());
     }
 
     @Override
@@ -257,7 +275,7 @@ final class LookupService implements EmbeddedRegistrar.Administered {
 
     /** Stops the service. Stored registrations are kept, unless an administrator has destroyed the service. */
     void stop() throws IOException, InterruptedException {
-        if (!Objects.requireNonNull(reggie).stop(STOP_MILLIS)) {
+        if (!reggie().stop(STOP_MILLIS)) {
             LOG.log(Level.WARNING, "Timed out waiting for the lookup service to stop");
         }
     }

@@ -3,14 +3,17 @@ package org.gridspace.tracker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import net.jini.core.lookup.ServiceRegistrar;
 import org.gridspace.common.DaemonThreads;
@@ -18,6 +21,7 @@ import org.gridspace.discovery.CodebaseJar;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.JeriExport;
 import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.Registrations;
@@ -81,10 +85,27 @@ public final class TrackerServer implements AutoCloseable {
      *     renew their certificates at this tracker
      */
     public static TrackerServer start(TrackerConfig config, @Nullable CertificateService desk) throws IOException {
+        return start(config, desk, ConnectionLimits.DEFAULT, Topics::of);
+    }
+
+    /** Starts a tracker with the given limits and topics. */
+    static TrackerServer start(
+            TrackerConfig config,
+            @Nullable CertificateService desk,
+            ConnectionLimits limits,
+            Function<MemberView, Map<String, Topic>> topics)
+            throws IOException {
         RiverLogging.quiet();
         Deque<CloseAction> closeActions = new ArrayDeque<>();
         try {
-            return start(config, desk, closeActions);
+            var port = new TrackerPort(
+                    InetAddress.getByName(config.host()),
+                    config.port(),
+                    config.identity().credentials(),
+                    desk,
+                    limits);
+            closeActions.push(port::close);
+            return start(config, port, topics, closeActions);
         } catch (IOException | RuntimeException e) {
             close(closeActions);
             throw e;
@@ -92,10 +113,11 @@ public final class TrackerServer implements AutoCloseable {
     }
 
     private static TrackerServer start(
-            TrackerConfig config, @Nullable CertificateService desk, Deque<CloseAction> closeActions)
+            TrackerConfig config,
+            TrackerPort port,
+            Function<MemberView, Map<String, Topic>> topics,
+            Deque<CloseAction> closeActions)
             throws IOException {
-        TrackerSockets sockets = new TrackerSockets(config.host(), config.port(), config.identity(), desk);
-        closeActions.push(sockets::close);
         LocalHttp http = config.httpPort() != 0 || canServe() ? http(config, closeActions) : null;
         Path registrations = null;
         if (config.data() != null) {
@@ -107,10 +129,20 @@ public final class TrackerServer implements AutoCloseable {
         var closed = new CountDownLatch(1);
         RemoteCheckServer check = RemoteCheckServer.start(config.host(), config.identity());
         closeActions.push(check::close);
+        var calls = new SessionCalls(JeriExport.endpoint(config.host(), config.identity()));
         LookupService service = LookupService.start(
-                config, sockets, registrations, uri, check.reference(), () -> closeLater(closeActions, closed));
+                config,
+                new TrackerSockets(port),
+                calls,
+                registrations,
+                uri,
+                check.reference(),
+                () -> closeLater(closeActions, closed));
         closeActions.push(service::stop);
-        closeActions.push(sockets::close); // closed first, because Reggie waits for its accepting thread
+        closeActions.push(port::close); // closed first, so that members do not call a stopping service
+        var runner = new TopicRunner(port.threads, service.reggie(), topics);
+        service.reggie().watch(runner::changed);
+        port.serve(new TrackerPort.Services(service, calls, runner));
         if (http != null) {
             ServiceRegistrar registrar = service.registrar();
             http.serve("/peers", new PeersPage(() -> members(registrar)));

@@ -1,81 +1,65 @@
 package org.gridspace.tracker;
 
 import java.io.IOException;
-import java.net.BindException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ServerSocketFactory;
 import javax.net.SocketFactory;
-import org.gridspace.discovery.LocalHttp;
-import org.gridspace.keys.CertificateService;
-import org.gridspace.keys.Identity;
-import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.MemberServerSocket;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the sockets of a tracker's lookup service (the registrar) and binds them all to one address. The listening
- * socket is bound before the registrar starts, and is replaced when the registrar moves to another port. Outgoing
+ * Creates the sockets of a tracker's lookup service (the registrar). The {@link TrackerPort} answers unicast discovery,
+ * so the registrar's listening socket only tells it the port, and moves the port when the registrar asks. Outgoing
  * sockets are bound to the same address, so that a multicast request cannot make the registrar connect from a more
  * widely reachable address. Thread-safe.
  */
 final class TrackerSockets {
-    private static final int BACKLOG = 128;
-
+    private final TrackerPort listening;
     private final InetAddress host;
-    private final @Nullable MemberCredentials keys;
-    private final @Nullable CertificateService desk;
-    private volatile ServerSocket listening;
     private boolean taken; // guarded by this
 
-    /**
-     * Binds the listening socket.
-     *
-     * @throws BindException if the port is in use; the message names the host and the port
-     */
-    TrackerSockets(String host, int port, Identity identity, @Nullable CertificateService desk) throws IOException {
-        this.keys = identity.credentials();
-        this.desk = desk;
-        this.host = InetAddress.getByName(host);
-        listening = listen(port);
+    TrackerSockets(TrackerPort listening) {
+        this.listening = listening;
+        this.host = listening.host();
     }
 
-    private ServerSocket listen(int port) throws IOException {
-        ServerSocket socket = keys == null ? new ServerSocket() : new MemberServerSocket(keys, desk);
-        socket.setReuseAddress(true);
-        try {
-            socket.bind(new InetSocketAddress(host, port), BACKLOG);
-            return socket;
-        } catch (BindException e) {
-            socket.close();
-            throw LocalHttp.taken(host.getHostAddress(), port, e);
-        }
-    }
-
-    /** Returns the port of the listening socket. */
+    /** Returns the port on which the tracker listens. */
     int port() {
-        return listening.getLocalPort();
+        return listening.port();
     }
 
-    void close() throws IOException {
-        listening.close();
-    }
-
-    /**
-     * Returns the listening socket for the registrar. The first call returns the socket that is already bound,
-     * regardless of the requested port. Later calls bind the requested port and close the previous socket, which
-     * releases the thread that is blocked accepting on it.
-     */
+    /** Returns a listening socket for the registrar. All calls but the first move the tracker to the given port. */
     private synchronized ServerSocket next(int port) throws IOException {
         if (taken) {
-            ServerSocket former = listening;
-            listening = listen(port);
-            former.close();
+            listening.moveTo(port);
         }
         taken = true;
-        return listening;
+        return new Placeholder(port());
+    }
+
+    /** A socket that is never bound. The registrar interrupts its accepting thread when it stops or moves. */
+    private static final class Placeholder extends ServerSocket {
+        private final int port;
+
+        Placeholder(int port) throws IOException {
+            this.port = port;
+        }
+
+        @Override
+        public int getLocalPort() {
+            return port;
+        }
+
+        @Override
+        public Socket accept() throws IOException {
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park(this);
+            }
+            throw new InterruptedIOException("the lookup service no longer listens on this port");
+        }
     }
 
     ServerSocketFactory incoming() {
@@ -104,7 +88,7 @@ final class TrackerSockets {
     private final class Outgoing extends SocketFactory {
         @Override
         public Socket createSocket() throws IOException {
-            if (keys != null) {
+            if (listening.keys != null) {
                 throw new IOException(
                         "a secured tracker does not open connections to answer multicast requests; give clients the tracker's address instead");
             }
@@ -115,10 +99,8 @@ final class TrackerSockets {
 
         @Override
         public Socket createSocket(InetAddress address, int port) throws IOException {
-            // On shutdown, the registrar connects to its own port to wake its accepting thread, using what it believes
-            // to be the machine's address.
-            boolean own = port == port();
-            return connect(new InetSocketAddress(own && !host.isAnyLocalAddress() ? host : address, port));
+            // The registrar calls this only to wake its accepting thread, at an address that it believes to be its own.
+            throw new IOException("the accepting thread needs no connection to wake it");
         }
 
         @Override
@@ -133,7 +115,7 @@ final class TrackerSockets {
 
         @Override
         public Socket createSocket(InetAddress address, int port, InetAddress local, int localPort) throws IOException {
-            return createSocket(address, port);
+            return connect(new InetSocketAddress(address, port));
         }
 
         private Socket connect(InetSocketAddress address) throws IOException {

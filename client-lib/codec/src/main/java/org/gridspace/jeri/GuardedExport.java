@@ -23,6 +23,7 @@ import net.jini.jeri.BasicJeriExporter;
 import net.jini.jeri.InboundRequest;
 import net.jini.jeri.InvocationDispatcher;
 import net.jini.jeri.ServerCapabilities;
+import net.jini.jeri.ServerEndpoint;
 import net.jini.jeri.tcp.TcpServerEndpoint;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.keys.Identity;
@@ -64,13 +65,21 @@ public record GuardedExport(
      * {@code advertised}.
      */
     public Exporter on(String host, String advertised) {
-        return on(
-                TcpServerEndpoint.getInstance(
-                        advertised,
-                        0,
-                        BoundServerSocketFactory.localClientSockets(identity),
-                        new BoundServerSocketFactory(host, identity)),
-                null);
+        return on(endpoint(host, advertised, identity), null);
+    }
+
+    /** Returns the endpoint that listens on the default port of {@code host}. */
+    public static TcpServerEndpoint endpoint(String host, String advertised, Identity identity) {
+        return TcpServerEndpoint.getInstance(
+                advertised,
+                0,
+                BoundServerSocketFactory.localClientSockets(identity),
+                new BoundServerSocketFactory(host, identity));
+    }
+
+    /** Returns an exporter for one object on any kind of endpoint, with a random ID. */
+    public Exporter on(ServerEndpoint endpoint) {
+        return new BasicJeriExporter(endpoint, new Factory(this), false, false, null);
     }
 
     /**

@@ -4,6 +4,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import net.jini.export.Exporter;
 import net.jini.id.Uuid;
+import net.jini.jeri.ServerEndpoint;
 import net.jini.jeri.tcp.TcpServerEndpoint;
 import org.gridspace.jeri.GuardedExport;
 import org.gridspace.keys.Identity;
@@ -37,12 +38,26 @@ public final class JeriExport {
      */
     public static Exporter on(
             String host, Predicate<String> takesStubs, BiConsumer<Member, String> members, Identity identity) {
+        return on(endpoint(host, identity), takesStubs, members, identity);
+    }
+
+    /** Returns the endpoint on which the exporters for an address listen. */
+    public static ServerEndpoint endpoint(String host, Identity identity) {
+        return GuardedExport.endpoint(host, GridNetwork.advertised(host), identity);
+    }
+
+    /** Like the method that takes an address, for any kind of endpoint. */
+    public static Exporter on(
+            ServerEndpoint endpoint,
+            Predicate<String> takesStubs,
+            BiConsumer<Member, String> members,
+            Identity identity) {
         return new GuardedExport(
                         method -> true,
                         method -> takesStubs.test(method) ? JiniFilter.withStubs() : new JiniFilter(),
                         members,
                         identity)
-                .on(host, GridNetwork.advertised(host));
+                .on(endpoint);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.Set;
 import net.jini.core.lookup.ServiceRegistrar;
 import net.jini.io.context.IntegrityEnforcement;
 import net.jini.jeri.BasicInvocationHandler;
+import net.jini.jeri.BasicObjectEndpoint;
 import org.gridspace.keys.Identity;
 import org.jspecify.annotations.Nullable;
 
@@ -58,9 +59,14 @@ final class MarshalledInput extends ObjectInputStream {
         throw new InvalidObjectException("invalid discovery response: expected a marshalled object");
     }
 
-    /** Deserializes the proxy of a lookup service, using only local classes that {@link JiniFilter} allows. */
-    static ServiceRegistrar registrar(byte[] marshalled, Identity identity) throws IOException, ClassNotFoundException {
-        try (ObjectInputStream in = new ProxyInput(marshalled, identity)) {
+    /**
+     * Deserializes the proxy of a lookup service, using only local classes that {@link JiniFilter} allows.
+     *
+     * @param session the session that carries the proxy's calls, or null if the proxy opens its own connections
+     */
+    static ServiceRegistrar registrar(byte[] marshalled, Identity identity, @Nullable TrackerSession session)
+            throws IOException, ClassNotFoundException {
+        try (ObjectInputStream in = new ProxyInput(marshalled, identity, session)) {
             if (in.readObject() instanceof ServiceRegistrar registrar) {
                 return registrar;
             }
@@ -69,17 +75,24 @@ final class MarshalledInput extends ObjectInputStream {
     }
 
     private static final class ProxyInput extends TrackerReplyInput {
-        ProxyInput(byte[] marshalled, Identity identity) throws IOException {
+        private final @Nullable TrackerSession session;
+
+        ProxyInput(byte[] marshalled, Identity identity, @Nullable TrackerSession session) throws IOException {
             super(
                     new ByteArrayInputStream(marshalled),
                     MarshalledInput.class.getClassLoader(),
                     List.of((IntegrityEnforcement) () -> false),
                     identity);
+            this.session = session;
             setObjectInputFilter(new JiniFilter());
         }
 
         @Override
         protected Object resolveObject(Object read) throws IOException {
+            if (session != null && read instanceof BasicObjectEndpoint object) {
+                var endpoint = new SessionEndpoint(session, object.getEndpoint());
+                return new BasicObjectEndpoint(endpoint, object.getObjectIdentifier(), false);
+            }
             return read instanceof BasicInvocationHandler handler
                     ? new TrackerInvocationHandler(handler, handler.getClientConstraints(), identity())
                     : super.resolveObject(read);

@@ -18,11 +18,14 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import net.jini.core.constraint.InvocationConstraints;
 import net.jini.core.lookup.ServiceID;
 import net.jini.discovery.Constants;
+import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.river.multicast.GroupSocket;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,14 @@ final class MulticastSearch implements AutoCloseable {
 
     /** Pause after an error, so that a recurring error does not cause a busy loop. */
     private static final long PAUSE_NANOS = 50_000_000;
+
+    /**
+     * The intervals between multicast requests. River's lookup services announce themselves only every two minutes, but
+     * must be found within 30 seconds.
+     */
+    private static final Backoff ASK_PAUSE_MILLIS = new Backoff(500, 20_000);
+
+    private static final long WARN_ASK_MILLIS = 16_000;
 
     private final GridNetwork network;
     private final @Nullable Set<String> groups;
@@ -87,6 +98,47 @@ final class MulticastSearch implements AutoCloseable {
         }
         DaemonThreads.start("gridspace-multicast-announcements", this::receiveAnnouncements);
         DaemonThreads.start("gridspace-multicast-answers", this::accept);
+    }
+
+    /** Starts listening, or logs a warning and returns null if the interface does not support multicast. */
+    static @Nullable MulticastSearch open(
+            GridNetwork network, @Nullable Set<String> groups, Consumer<TrackerAddress> onTracker) {
+        try {
+            return new MulticastSearch(network, groups, onTracker);
+        } catch (IOException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "Multicast is not available on {0} ({1}); specify the address of a tracker instead",
+                    network.host(),
+                    e.getMessage());
+            return null;
+        }
+    }
+
+    /**
+     * Sends requests with growing pauses until this search is closed.
+     *
+     * @param known supplies the trackers that need not answer
+     * @param onAsked runs after each request
+     */
+    void keepAsking(Executor executor, Supplier<ServiceID[]> known, Runnable onAsked) {
+        executor.execute(() -> ask(executor, known, onAsked, ASK_PAUSE_MILLIS.first()));
+    }
+
+    private void ask(Executor executor, Supplier<ServiceID[]> known, Runnable onAsked, long pauseMillis) {
+        if (requests.isClosed()) {
+            return;
+        }
+        ServiceID[] ids = known.get();
+        sendRequest(ids);
+        onAsked.run();
+        if (pauseMillis == WARN_ASK_MILLIS
+                && ids.length == 0
+                && network.gossip().missesTrackers()) {
+            LOG.log(Level.WARNING, "No tracker has answered by multicast yet; still listening");
+        }
+        long next = ASK_PAUSE_MILLIS.after(pauseMillis);
+        DelayedTasks.schedule(() -> ask(executor, known, onAsked, next), DelayedTasks.jittered(pauseMillis), executor);
     }
 
     private static Discovery protocol2() {

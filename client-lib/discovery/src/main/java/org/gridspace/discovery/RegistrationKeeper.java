@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.rmi.RemoteException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import net.jini.core.entry.Entry;
@@ -24,8 +25,9 @@ import org.gridspace.vocabulary.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the latest description of one service registered with every tracker that it is told of. One thread per tracker
- * makes all calls in order, and registers again until the tracker has the latest description. River's
+ * Keeps the latest description of one service registered with every tracker that it is told of. For each tracker, it
+ * makes all calls in order, and registers again until the tracker has the latest description. A thread exists only while
+ * a call is due. River's
  * {@code JoinManager} is unsuitable: it can lose a replacement that arrives during a registration, and it pauses for up
  * to 30 s after a failure. Thread-safe.
  */
@@ -77,14 +79,14 @@ final class RegistrationKeeper {
     synchronized void change(UnaryOperator<Entry[]> attributes) {
         item = new ServiceItem(item.serviceID, item.service, attributes.apply(attributes()));
         links.values().forEach(link -> link.hasNewAttributes = true);
-        notifyAll();
+        links.values().forEach(Link::wake);
     }
 
     /** Changes the proxy and the attributes atomically, and registers the service again. */
     synchronized void replace(Object proxy, UnaryOperator<Entry[]> attributes) {
         item = new ServiceItem(item.serviceID, proxy, attributes.apply(attributes()));
         links.values().forEach(link -> link.isOutdated = true);
-        notifyAll();
+        links.values().forEach(Link::wake);
     }
 
     synchronized void discovered(DiscoveryEvent event) {
@@ -96,12 +98,11 @@ final class RegistrationKeeper {
             if (link == null) {
                 link = new Link(registrar.getServiceID());
                 links.put(link.tracker, link);
-                DaemonThreads.start("gridspace-registration", link::run);
             }
             link.registrar = MarkingRegistrar.of(registrar, marks);
             link.isOutdated = true;
         }
-        notifyAll();
+        links.values().forEach(Link::wake);
     }
 
     synchronized void discarded(DiscoveryEvent event) {
@@ -111,7 +112,7 @@ final class RegistrationKeeper {
                 link.registrar = null;
             }
         }
-        notifyAll();
+        links.values().forEach(Link::wake);
     }
 
     /** Stops renewing the registrations, and returns immediately. If {@code cancels} is false, they expire later. */
@@ -120,7 +121,7 @@ final class RegistrationKeeper {
             isClosed = true;
             cancelsLeases = cancels;
             links.values().forEach(link -> link.registrar = null);
-            notifyAll();
+            links.values().forEach(Link::wake);
         }
     }
 
@@ -146,6 +147,9 @@ final class RegistrationKeeper {
         /** Whether the attributes have changed since the last call began. Guarded by the keeper. */
         boolean hasNewAttributes;
 
+        private boolean isRunning; // this and the next field are guarded by the keeper
+        private @Nullable Future<?> timer;
+
         private @Nullable ServiceRegistration
                 registration; // this and the following fields are confined to the link's thread
         private boolean isCurrent;
@@ -157,21 +161,33 @@ final class RegistrationKeeper {
             this.tracker = tracker;
         }
 
-        void run() {
-            try {
-                for (Runnable call = awaitCall(); call != null; call = awaitCall()) {
-                    call.run();
+        /** Starts the link's thread, unless it is running. */
+        void wake() {
+            synchronized (RegistrationKeeper.this) {
+                if (timer != null) {
+                    timer.cancel(false);
                 }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+                if (!isRunning) {
+                    isRunning = true;
+                    DaemonThreads.start("gridspace-registration", this::run);
+                }
             }
         }
 
-        /** Waits until a call is due and returns it. Returns null when the link has ended. */
-        private @Nullable Runnable awaitCall() throws InterruptedException {
+        private void run() {
+            for (Runnable call = nextCall(); call != null; call = nextCall()) {
+                call.run();
+            }
+        }
+
+        /** Returns the call that is due. Returns null if there is none, or the link has ended. */
+        private @Nullable Runnable nextCall() {
             synchronized (RegistrationKeeper.this) {
-                while (registrar != null && !isOutdated && !hasNewAttributes && dueNanos - System.nanoTime() > 0) {
-                    TimeUnit.NANOSECONDS.timedWait(RegistrationKeeper.this, dueNanos - System.nanoTime());
+                long leftMillis = TimeUnit.NANOSECONDS.toMillis(dueNanos - System.nanoTime());
+                if (registrar != null && !isOutdated && !hasNewAttributes && leftMillis > 0) {
+                    isRunning = false;
+                    timer = DelayedTasks.schedule(this::wake, leftMillis, Runnable::run);
+                    return null;
                 }
                 ServiceRegistrar target = registrar;
                 ServiceRegistration held = registration;
@@ -219,7 +235,7 @@ final class RegistrationKeeper {
             } catch (RemoteException | RuntimeException e) {
                 LOG.log(Level.DEBUG, "Cannot register with a tracker; trying again", e);
                 retryMillis = RETRY_MILLIS.after(retryMillis);
-                pauseMillis = retryMillis;
+                pauseMillis = DelayedTasks.jittered(retryMillis);
             }
             dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
         }

@@ -1,11 +1,18 @@
 package org.gridspace.discovery;
 
 import java.io.IOException;
-import org.gridspace.keys.TrackerConnection;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.keys.Identity;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the state of one address at which a tracker is expected. Guarded by the owning {@link TrackerDiscovery}. */
 final class TrackerCandidate {
+    private static final Logger LOG = System.getLogger(TrackerDiscovery.class.getName());
+    private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(6);
+
     final TrackerAddress address;
     boolean given;
 
@@ -16,53 +23,82 @@ final class TrackerCandidate {
     boolean isVouchedFor;
 
     long lastReportedNanos;
-    long silentSinceNanos;
-    boolean silent;
-    boolean warned;
     UnicastDiscovery.@Nullable DiscoveredTracker answer;
     TrackerStatus status = TrackerStatus.NONE_YET;
 
     /** The last authentication failure, caused by the tracker's credentials or by those of this process. */
-    volatile @Nullable IOException refusal;
+    @Nullable
+    IOException refusal;
 
-    /**
-     * The discovery protocol version to use. The other version is tried if the tracker does not understand this one.
-     */
-    int version = UnicastDiscovery.VERSION_2;
+    /** The next check of this address. */
+    @Nullable
+    Future<?> nextCheck;
 
-    /** The read timeout. It grows while no tracker answers, because this tracker may only be slow. */
-    int readMillis = UnicastDiscovery.READ_MILLIS;
-
-    /**
-     * A persistent connection that saves most TLS handshakes in a secured grid. Confined to the probing thread, except
-     * for closing.
-     */
-    volatile @Nullable TrackerConnection line;
-
-    /**
-     * The time of the last full discovery request; the next field is the time at which a new persistent connection last
-     * failed. Both are confined to the probing thread.
-     */
-    long answeredNanos;
-
-    long connectionFailedNanos = System.nanoTime() - TrackerProbe.FULL_DISCOVERY_NANOS;
+    boolean isBeingChecked;
+    private long silentSinceNanos;
+    private boolean silent;
+    private boolean warned;
+    private @Nullable TrackerProbe probe;
+    private Runnable user = () -> {};
 
     TrackerCandidate(TrackerAddress address, boolean given) {
         this.address = address;
         this.given = given;
     }
 
-    /** Closes the persistent connection, if there is one. */
-    void closeConnection() {
-        TrackerConnection open = line;
-        line = null;
-        if (open != null) {
-            open.close();
+    boolean hasProbe() {
+        return probe != null;
+    }
+
+    /** Returns the probe of this address, and acquires it at the first call. */
+    TrackerProbe probe(Object scope, Identity identity, Runnable onChange) {
+        if (probe == null) {
+            user = onChange;
+            probe = TrackerProbe.acquire(scope, identity, address, onChange);
+        }
+        return probe;
+    }
+
+    /** Releases the probe, which closes the connection unless another discovery uses it. */
+    void releaseProbe() {
+        if (probe != null) {
+            probe.release(user);
+            probe = null;
         }
     }
 
     /** Returns whether this address is used only because another member has reported it. */
     boolean isLearned() {
         return isReportedByMember && !given;
+    }
+
+    /** Returns whether the same tracker answers here as in the given response. */
+    boolean leadsTo(UnicastDiscovery.DiscoveredTracker tracker) {
+        return answer != null
+                && answer.registrar().getServiceID().equals(tracker.registrar().getServiceID());
+    }
+
+    /** Logs one warning per outage of a tracker, after a grace period in which it may still be starting. */
+    void report(String problem) {
+        if (answer != null) {
+            if (warned) {
+                LOG.log(Level.INFO, "The tracker at {0} is now reachable", address);
+            }
+            silent = false;
+            warned = false;
+            return;
+        }
+        long now = System.nanoTime();
+        if (!silent) {
+            silent = true;
+            silentSinceNanos = now;
+        } else if (!warned && now - silentSinceNanos > WARN_NANOS) {
+            warned = true;
+            LOG.log(
+                    Level.WARNING,
+                    "No tracker answers at {0}; still trying ({1}); see `gridspace doctor`",
+                    address,
+                    problem);
+        }
     }
 }

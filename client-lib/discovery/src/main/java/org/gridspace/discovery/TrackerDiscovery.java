@@ -1,13 +1,9 @@
 package org.gridspace.discovery;
 
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,52 +12,34 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jini.core.lookup.ServiceID;
 import net.jini.core.lookup.ServiceRegistrar;
-import net.jini.discovery.DiscoveryEvent;
 import net.jini.discovery.DiscoveryListener;
 import net.jini.discovery.DiscoveryManagement;
-import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the trackers of a network, retries those that do not answer, and detects within seconds when one dies or is
- * replaced. Each tracker is polled by Jini unicast discovery, with bounded waits, every 5 s while it answers and every
- * 2 s while it does not (docs/internals/discovery.md has the cost). A changed proxy means a new process: the old tracker
- * is reported as discarded and the new one as discovered, so that members register again.
+ * replaced. A {@link TrackerProbe} checks each tracker, with bounded waits, every 5 s while it answers. After a new
+ * session or with a changed proxy, the old tracker is reported as discarded and the new one as discovered, so that
+ * members register again.
  *
  * <p>River's classes are unsuitable. {@code LookupLocatorDiscovery} notices a loss only when a call fails, and then
  * backs off from 15 s to 15 minutes, so members would be missing from a restarted tracker for minutes.
  * {@code LookupDiscovery} opens TCP and UDP ports on every address of the machine, regardless of its configuration.
  *
  * <p>Thread-safe: the state is guarded by this object, and listeners are called by one thread without a lock. Uses at
- * most three daemon threads, plus two for multicast.
+ * most three daemon threads, plus two for multicast and one for each session.
  */
 final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
-    private static final Logger LOG = System.getLogger(TrackerDiscovery.class.getName());
-    private static final long CHECK_MILLIS = 5_000;
-    private static final long RETRY_MILLIS = 2_000;
-    private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(6);
     private static final long HEARD_NANOS = TimeUnit.MINUTES.toNanos(5);
-
-    private static final long FIRST_ASK_MILLIS = 500;
-
-    /**
-     * Longest interval between multicast requests. River's lookup services announce themselves only every two minutes,
-     * but must be found within 30 seconds.
-     */
-    private static final long LAST_ASK_MILLIS = 20_000;
-
-    private static final Backoff ASK_PAUSE_MILLIS = new Backoff(FIRST_ASK_MILLIS, LAST_ASK_MILLIS);
-
-    private static final long WARN_ASK_MILLIS = 16_000;
 
     /** Limits the effect of a flood of multicast announcements. */
     private static final int MAX_CANDIDATES = 256;
@@ -71,16 +49,22 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     /** Interval for rechecking a reported tracker that belongs to another grid or is known by another address. */
     private static final long FOREIGN_MILLIS = 30_000;
 
+    /** The time for which the connection to a dropped tracker stays open, so that registrations can be cancelled. */
+    private static final long LINGER_MILLIS = 3_000;
+
+    /** The age up to which a discovery contacts a new tracker at once, because its user is probably waiting. */
+    private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** The time without an answer from any tracker before gossip starts, unless all of them refuse connections. */
     private static final long GOSSIP_DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Map<TrackerAddress, TrackerCandidate> candidates = new LinkedHashMap<>();
     private final Map<ServiceID, UnicastDiscovery.DiscoveredTracker> found = new LinkedHashMap<>();
-    private final List<DiscoveryListener> listeners = new ArrayList<>();
-    private final ScheduledThreadPoolExecutor timer =
-            new ScheduledThreadPoolExecutor(2, DaemonThreads.numbered("gridspace-trackers"));
-    private final ScheduledThreadPoolExecutor events =
-            new ScheduledThreadPoolExecutor(1, DaemonThreads.numbered("gridspace-tracker-events"));
+    private final TrackerListeners listeners = new TrackerListeners(this);
+    private final ThreadPoolExecutor checks = new ThreadPoolExecutor(
+            2, 2, 100, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named("gridspace-trackers"));
+    private final long startedNanos = System.nanoTime();
+    private final Object scope;
     private final TrackerClient calls = new TrackerClient();
     private final Gossip gossip;
     private final Set<String> ownGroups = new HashSet<>();
@@ -92,6 +76,9 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     private @Nullable Set<String> groups;
 
     private @Nullable MulticastSearch multicast;
+    /** The time over which the members of this grid spread their connections to a new tracker. */
+    private long spreadMillis = ProbeSchedule.RETRY_MILLIS;
+
     private boolean asked;
     private boolean closed;
 
@@ -103,13 +90,13 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     /** Starts searching for the specified trackers, and by multicast for the trackers of the given groups. */
     TrackerDiscovery(GridNetwork network, Set<String> groups) {
         RiverLogging.quiet();
-        timer.setRemoveOnCancelPolicy(true);
-        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        checks.allowCoreThreadTimeOut(true);
         for (TrackerAddress address : network.trackers()) {
             candidates.put(address, new TrackerCandidate(address, true));
         }
         this.network = network;
         this.gossip = network.gossip();
+        this.scope = TrackerProbe.scope(network);
         ownGroups.addAll(network.groups());
         for (TrackerCandidate candidate : List.copyOf(candidates.values())) {
             schedule(candidate, 0);
@@ -133,6 +120,25 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     /** Makes a remote call. Returns an empty optional if the call fails or times out. */
     <T> Optional<T> call(Callable<T> task) {
         return calls.call(task);
+    }
+
+    /** Subscribes to a topic at every present and future Gridspace tracker. Does not block. */
+    Subscription subscribe(String topic, Map<String, String> parameters, Subscription.Listener listener) {
+        return listeners.subscribe(topic, parameters, listener);
+    }
+
+    /** Returns the session with a tracker, unless it is lost, of the previous release, or a standard lookup service. */
+    synchronized Optional<TrackerSession> session(ServiceRegistrar registrar) {
+        return Optional.ofNullable(found.get(registrar.getServiceID()))
+                .map(UnicastDiscovery.DiscoveredTracker::session);
+    }
+
+    /** Returns the answering trackers that have no session, and so support only Jini calls. */
+    synchronized List<ServiceRegistrar> plainRegistrars() {
+        return found.values().stream()
+                .filter(tracker -> tracker.session() == null)
+                .map(UnicastDiscovery.DiscoveredTracker::registrar)
+                .toList();
     }
 
     /** Returns the trackers that currently answer. */
@@ -174,7 +180,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
                 known.isReportedByMember = true;
 
                 candidates.put(address, known);
-                schedule(known, 0);
+                schedule(known, firstCheckMillis());
             }
             if (known != null && known.isReportedByMember) {
                 known.isVouchedFor |= isVouchedFor;
@@ -264,11 +270,13 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         synchronized (this) {
             before = multicast;
             groups = wanted == null ? null : Set.copyOf(wanted);
-            multicast = closed || (wanted != null && wanted.isEmpty()) ? null : openMulticast();
+            multicast = closed || (wanted != null && wanted.isEmpty())
+                    ? null
+                    : MulticastSearch.open(network, groups, this::onMulticast);
             dropUnwanted();
             MulticastSearch search = multicast;
             if (search != null) {
-                timer.execute(() -> ask(search, FIRST_ASK_MILLIS));
+                search.keepAsking(checks, this::knownIds, this::noteAsked);
             }
         }
         if (before != null) {
@@ -277,8 +285,17 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     }
 
     private void dropUnwanted() {
-        candidates.values().removeIf(candidate -> !isWanted(candidate));
+        for (TrackerCandidate candidate : List.copyOf(candidates.values())) {
+            if (!isWanted(candidate)) {
+                candidates.remove(candidate.address);
+                DelayedTasks.schedule(() -> release(candidate), LINGER_MILLIS, Runnable::run);
+            }
+        }
         publish();
+    }
+
+    private synchronized void release(TrackerCandidate candidate) {
+        candidate.releaseProbe();
     }
 
     private boolean isWanted(TrackerCandidate candidate) {
@@ -291,34 +308,8 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
                 && (wanted == null || Arrays.stream(candidate.answer.groups()).anyMatch(wanted::contains));
     }
 
-    private @Nullable MulticastSearch openMulticast() {
-        try {
-            return new MulticastSearch(network, groups, this::onMulticast);
-        } catch (IOException e) {
-            LOG.log(
-                    Level.WARNING,
-                    "Multicast is not available on {0} ({1}); specify the address of a tracker instead",
-                    network.host(),
-                    e.getMessage());
-            return null;
-        }
-    }
-
-    private void ask(MulticastSearch search, long pauseMillis) {
-        ServiceID[] known;
-        synchronized (this) {
-            if (closed || search != multicast) {
-                return;
-            }
-            known = found.keySet().toArray(ServiceID[]::new);
-        }
-        search.sendRequest(known);
-        noteAsked();
-        long next = ASK_PAUSE_MILLIS.after(pauseMillis);
-        if (pauseMillis == WARN_ASK_MILLIS && known.length == 0 && gossip.missesTrackers()) {
-            LOG.log(Level.WARNING, "No tracker has answered by multicast yet; still listening");
-        }
-        timer.schedule(() -> ask(search, next), pauseMillis, TimeUnit.MILLISECONDS);
+    private synchronized ServiceID[] knownIds() {
+        return found.keySet().toArray(ServiceID[]::new);
     }
 
     private synchronized void noteAsked() {
@@ -340,64 +331,99 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
             known = new TrackerCandidate(address, false);
             known.status = TrackerStatus.THERE;
             candidates.put(address, known);
-            schedule(known, 0);
+            schedule(known, firstCheckMillis());
             notifyAll();
         }
         known.lastReportedNanos = System.nanoTime();
     }
 
-    private void schedule(TrackerCandidate candidate, long millis) {
-        try {
-            timer.schedule(() -> check(candidate), millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.log(Level.TRACE, "Not checking the tracker again, because discovery has been stopped", e);
+    /** Returns the delay before contacting a new tracker, of which all members may have heard at the same moment. */
+    private long firstCheckMillis() {
+        return System.nanoTime() - startedNanos < STARTING_NANOS
+                ? 0
+                : ThreadLocalRandom.current().nextLong(spreadMillis);
+    }
+
+    /** Sets the time of the next check. */
+    private synchronized void schedule(TrackerCandidate candidate, long millis) {
+        if (candidate.nextCheck != null) {
+            candidate.nextCheck.cancel(false);
+        }
+        if (!closed) {
+            candidate.nextCheck = DelayedTasks.schedule(() -> check(candidate), millis, checks);
         }
     }
 
-    /** Probes one tracker and schedules the next probe. At most one such task exists for each candidate. */
+    /** Probes one tracker if that is due, and schedules the next check. */
     private void check(TrackerCandidate candidate) {
-        TrackerProbe question;
+        TrackerProbe probe;
         GridNetwork own;
         boolean isOnTrial;
+        boolean isFirst;
+        boolean isAlone;
         synchronized (this) {
-            if (candidates.get(candidate.address) != candidate) {
-                candidate.closeConnection();
+            if (closed || candidates.get(candidate.address) != candidate || candidate.isBeingChecked) {
                 return;
             }
+            candidate.isBeingChecked = true;
             own = network;
             isOnTrial = candidate.isLearned() && candidate.answer == null;
-            question = new TrackerProbe(candidate, own.identity(), found.isEmpty());
+            isFirst = !candidate.hasProbe();
+            isAlone = found.isEmpty();
+            probe = candidate.probe(scope, own.identity(), () -> schedule(candidate, 0));
         }
-        if (!isOnTrial || TrackerHints.mayCall(candidate.address.host(), own)) {
-            question.ask(() -> note(candidate, TrackerStatus.THERE));
-        }
-        UnicastDiscovery.DiscoveredTracker answer = question.answer();
-        boolean isForeign = isOnTrial && answer != null && !belongs(candidate, answer);
+        boolean mayCall = !isOnTrial || TrackerHints.mayCall(candidate.address.host(), own);
+        TrackerProbe.Result result = mayCall
+                ? probe.ask(isFirst, isAlone, () -> note(candidate, TrackerStatus.THERE))
+                : TrackerProbe.Result.failure(TrackerStatus.REFUSED, "the address may not be used");
+        UnicastDiscovery.DiscoveredTracker answer = result.answer();
+        boolean isForeign = !mayCall || (isOnTrial && answer != null && !belongs(candidate, answer));
         synchronized (this) {
+            candidate.isBeingChecked = false;
             if (closed || candidates.get(candidate.address) != candidate) {
-                candidate.closeConnection();
                 return;
             }
-            question.updateCandidate();
-            if (isForeign) {
-                candidate.answer = null;
-            } else if (answer != null && candidate.given) {
-                ownGroups.addAll(List.of(answer.groups()));
-            }
-            note(candidate, question.status());
-            if (!candidate.isLearned()) {
-                report(candidate, question.problem());
-            }
-            publish();
+            isForeign |= answer != null && isSecondAddress(candidate, answer);
+            adopt(candidate, result, isForeign);
             if (candidate.answer == null
                     && !candidate.given
                     && System.nanoTime() - candidate.lastReportedNanos > HEARD_NANOS) {
                 candidates.remove(candidate.address);
-                return;
+                candidate.releaseProbe();
+            } else if (isForeign) {
+                candidate.releaseProbe();
+                schedule(candidate, DelayedTasks.jittered(FOREIGN_MILLIS));
+            } else {
+                long leastMillis = isOnTrial && answer == null ? ProbeSchedule.CHECK_MILLIS : 0;
+                schedule(candidate, probe.isLatest(result) ? Math.max(leastMillis, probe.pauseMillis()) : 0);
             }
         }
-        long pause = isForeign ? FOREIGN_MILLIS : answer == null && !isOnTrial ? RETRY_MILLIS : CHECK_MILLIS;
-        schedule(candidate, pause - ThreadLocalRandom.current().nextLong(pause / 8));
+    }
+
+    /** Returns whether a tracker that the user has not specified also answers at another address. */
+    private boolean isSecondAddress(TrackerCandidate candidate, UnicastDiscovery.DiscoveredTracker answer) {
+        return !candidate.given
+                && candidates.values().stream().anyMatch(other -> other != candidate && other.leadsTo(answer));
+    }
+
+    private void adopt(TrackerCandidate candidate, TrackerProbe.Result result, boolean isForeign) {
+        assert Thread.holdsLock(this);
+        UnicastDiscovery.DiscoveredTracker answer = isForeign ? null : result.answer();
+        candidate.answer = answer;
+        candidate.refusal = result.refusal();
+        if (answer != null && candidate.given) {
+            ownGroups.addAll(List.of(answer.groups()));
+        }
+        TrackerSession session = result.session();
+        if (session != null && !isForeign) {
+            spreadMillis = Math.max(spreadMillis, ProbeSchedule.spreadMillis(session.connections()));
+        }
+        boolean isDeniedByStranger = result.status() == TrackerStatus.DENIED && !candidate.given;
+        note(candidate, isDeniedByStranger ? TrackerStatus.REFUSED : result.status());
+        if (!candidate.isLearned() && !isForeign) {
+            candidate.report(result.problem());
+        }
+        publish();
     }
 
     private synchronized void note(TrackerCandidate candidate, TrackerStatus status) {
@@ -407,82 +433,20 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         }
     }
 
-    /** Logs one warning per outage of a tracker, after a grace period in which it may still be starting. */
-    private void report(TrackerCandidate candidate, String problem) {
-        assert Thread.holdsLock(this);
-        if (candidate.answer != null) {
-            if (candidate.warned) {
-                LOG.log(Level.INFO, "The tracker at {0} is now reachable", candidate.address);
-            }
-            candidate.silent = false;
-            candidate.warned = false;
-            return;
-        }
-        long now = System.nanoTime();
-        if (!candidate.silent) {
-            candidate.silent = true;
-            candidate.silentSinceNanos = now;
-        } else if (!candidate.warned && now - candidate.silentSinceNanos > WARN_NANOS) {
-            candidate.warned = true;
-            LOG.log(
-                    Level.WARNING,
-                    "No tracker answers at {0}; still trying ({1}); see `gridspace doctor`",
-                    candidate.address,
-                    problem);
-        }
-    }
-
     /** Updates {@link #found} from the candidates and notifies the listeners of the differences. */
     private void publish() {
         assert Thread.holdsLock(this);
-        Map<ServiceID, UnicastDiscovery.DiscoveredTracker> now = new LinkedHashMap<>();
+        found.clear();
         for (TrackerCandidate candidate : candidates.values()) {
             if (candidate.answer != null) {
-                now.putIfAbsent(candidate.answer.registrar().getServiceID(), candidate.answer);
+                found.putIfAbsent(candidate.answer.registrar().getServiceID(), candidate.answer);
             }
         }
-        List<UnicastDiscovery.DiscoveredTracker> lost = new ArrayList<>();
-        List<UnicastDiscovery.DiscoveredTracker> added = new ArrayList<>();
-        for (Map.Entry<ServiceID, UnicastDiscovery.DiscoveredTracker> old : List.copyOf(found.entrySet())) {
-            UnicastDiscovery.DiscoveredTracker current = now.get(old.getKey());
-            if (current == null || !current.isSame(old.getValue())) {
-                found.remove(old.getKey());
-                lost.add(old.getValue());
-            }
-        }
-        now.forEach((id, answer) -> {
-            if (found.putIfAbsent(id, answer) == null) {
-                added.add(answer);
-            }
-        });
-        List<DiscoveryListener> all = List.copyOf(listeners);
-        lost.forEach(answer -> notifyListeners(all, answer, false));
-        added.forEach(answer -> notifyListeners(all, answer, true));
-        if (!added.isEmpty() || !lost.isEmpty()) {
+        if (listeners.setTrackers(found.values())) {
             aloneSinceNanos = System.nanoTime();
             gossip.changed();
             notifyAll();
         }
-    }
-
-    private void notifyListeners(
-            List<DiscoveryListener> all, UnicastDiscovery.DiscoveredTracker answer, boolean added) {
-        Map<ServiceRegistrar, String[]> groups = new HashMap<>();
-        groups.put(answer.registrar(), answer.groups());
-        DiscoveryEvent event = new DiscoveryEvent(this, groups);
-        events.execute(() -> {
-            for (DiscoveryListener listener : all) {
-                try {
-                    if (added) {
-                        listener.discovered(event);
-                    } else {
-                        listener.discarded(event);
-                    }
-                } catch (RuntimeException e) {
-                    LOG.log(Level.WARNING, "A discovery listener threw an exception", e);
-                }
-            }
-        });
     }
 
     /** Waits until a tracker answers, or a member answers in its place. */
@@ -540,13 +504,12 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     }
 
     @Override
-    public synchronized void addDiscoveryListener(DiscoveryListener listener) {
+    public void addDiscoveryListener(DiscoveryListener listener) {
         listeners.add(listener);
-        found.values().forEach(answer -> notifyListeners(List.of(listener), answer, true));
     }
 
     @Override
-    public synchronized void removeDiscoveryListener(DiscoveryListener listener) {
+    public void removeDiscoveryListener(DiscoveryListener listener) {
         listeners.remove(listener);
     }
 
@@ -578,18 +541,17 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
 
     @Override
     public void close() {
+        listeners.close();
         MulticastSearch search;
         synchronized (this) {
             closed = true;
             search = multicast;
-            listeners.clear();
-            candidates.values().forEach(TrackerCandidate::closeConnection);
+            candidates.values().forEach(TrackerCandidate::releaseProbe);
             notifyAll();
         }
         gossip.detach(this);
         calls.close();
-        timer.shutdownNow();
-        events.shutdown();
+        checks.shutdownNow();
         if (search != null) {
             search.close();
         }

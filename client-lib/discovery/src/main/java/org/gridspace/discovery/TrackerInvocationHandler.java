@@ -6,11 +6,13 @@ import java.lang.reflect.Method;
 import java.util.Collection;
 import net.jini.core.constraint.MethodConstraints;
 import net.jini.jeri.BasicInvocationHandler;
+import net.jini.jeri.BasicObjectEndpoint;
+import net.jini.jeri.ObjectEndpoint;
 import net.jini.jeri.OutboundRequest;
 import org.gridspace.keys.Identity;
 
 /**
- * Calls a tracker and passes the caller's identity on to the stubs in the replies, such as those in leases and
+ * Calls a tracker and passes the caller's identity and session on to the stubs in the replies, such as those in leases and
  * registrations. Thread-safe.
  */
 final class TrackerInvocationHandler extends BasicInvocationHandler {
@@ -33,8 +35,22 @@ final class TrackerInvocationHandler extends BasicInvocationHandler {
     protected ObjectInputStream createMarshalInputStream(
             Object proxy, Method method, OutboundRequest request, boolean integrity, Collection context)
             throws IOException {
+        ObjectEndpoint own = getObjectEndpoint();
         return new TrackerReplyInput(
-                request.getResponseInputStream(), proxy.getClass().getClassLoader(), context, identity);
+                request.getResponseInputStream(), proxy.getClass().getClassLoader(), context, identity) {
+            @Override
+            protected Object resolveObject(Object read) throws IOException {
+                return isSameObject(read, own) ? own : super.resolveObject(read);
+            }
+        };
+    }
+
+    /** Returns whether a stub in a reply calls the same object as one that uses a session. */
+    private static boolean isSameObject(Object read, ObjectEndpoint own) {
+        return read instanceof BasicObjectEndpoint other
+                && own instanceof BasicObjectEndpoint object
+                && object.getEndpoint() instanceof SessionEndpoint
+                && object.getObjectIdentifier().equals(other.getObjectIdentifier());
     }
 
     /** Serializes River's own handler, so that the receiver does not need this class. */

@@ -7,11 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import net.jini.core.lookup.ServiceRegistrar;
+import net.jini.jeri.BasicObjectEndpoint;
 import net.jini.jeri.tcp.TcpEndpoint;
 
 /**
- * The result of asking one discovered tracker for its members just now. Discovery and lookup use different ports, so a
- * tracker can be discovered and still not answer. Immutable.
+ * The result of asking one discovered tracker for its members just now. Without a session, lookups use another port,
+ * so a tracker can be discovered and still not answer. Immutable.
  *
  * @param tracker the address at which the tracker answers discovery
  * @param lookup the address to which lookups are sent
@@ -37,8 +38,8 @@ public record TrackerListing(
     }
 
     /**
-     * Returns the address to which a proxy sends lookups, or the tracker's own for a proxy of an unknown kind. The proxy
-     * reveals its endpoint only when it is serialized.
+     * Returns the address to which a proxy sends lookups, or the tracker's own for a session or a proxy of an unknown
+     * kind. The proxy reveals its endpoint only when it is serialized.
      */
     static TrackerAddress lookupAddress(TrackerAddress tracker, ServiceRegistrar registrar) {
         try (var finder = new EndpointFinder(tracker)) {
@@ -51,6 +52,7 @@ public record TrackerListing(
 
     private static final class EndpointFinder extends ObjectOutputStream {
         TrackerAddress found;
+        private boolean usesSession;
 
         EndpointFinder(TrackerAddress fallback) throws IOException {
             super(OutputStream.nullOutputStream());
@@ -60,7 +62,9 @@ public record TrackerListing(
 
         @Override
         protected Object replaceObject(Object part) {
-            if (part instanceof TcpEndpoint endpoint) {
+            if (part instanceof BasicObjectEndpoint object) {
+                usesSession = object.getEndpoint() instanceof SessionEndpoint;
+            } else if (part instanceof TcpEndpoint endpoint && !usesSession) {
                 found = new TrackerAddress(endpoint.getHost(), endpoint.getPort());
             }
             return part;

@@ -1,127 +1,306 @@
 package org.gridspace.discovery;
 
 import java.io.IOException;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.gridspace.common.Backoff;
+import org.gridspace.discovery.UnicastDiscovery.DiscoveredTracker;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
+import org.gridspace.keys.Sockets;
 import org.gridspace.keys.TrackerConnection;
+import org.gridspace.keys.WatchedSocket;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes one tracker once by unicast discovery, and determines the protocol version and timeout for the next probe.
- * Confined to one thread; the constructor and {@link #updateCandidate} are called under the lock of the
- * {@link TrackerDiscovery}.
+ * Keeps track of the tracker at one address for all users of one network. It holds the {@link TrackerSession} with a
+ * Gridspace tracker, and repeats unicast discovery with any other lookup service. It has no timer: its users call
+ * {@link #ask}, and the first call after each pause does the work. Thread-safe.
  */
-final class TrackerProbe {
+public final class TrackerProbe {
     /**
-     * Interval between full discovery requests while the persistent connection is open. The groups may have changed, or
-     * a certificate may have expired.
+     * Interval between full discovery requests to a secured tracker without sessions. The groups may have changed, or a
+     * certificate may have expired.
      */
-    static final long FULL_DISCOVERY_NANOS = TimeUnit.MINUTES.toNanos(5);
+    private static final long FULL_DISCOVERY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private static final Backoff READ_TIMEOUT_MILLIS = new Backoff(UnicastDiscovery.READ_MILLIS, 24_000);
 
-    private final TrackerCandidate candidate;
+    /** The probes that have users. Guarded by itself. */
+    private static final List<TrackerProbe> IN_USE = new ArrayList<>();
+
+    private final Object scope;
     private final Identity identity;
-    private final boolean isGiven;
-    private final UnicastDiscovery.@Nullable DiscoveredTracker before;
-    private int version;
-    private int readMillis;
-    private UnicastDiscovery.@Nullable DiscoveredTracker answer;
-    private TrackerStatus status = TrackerStatus.THERE;
-    private String problem = "";
+    private final TrackerAddress address;
+    private final List<Runnable> users = new CopyOnWriteArrayList<>();
+
+    /** Held during a probe. Guards the next three fields. */
+    private final Object probing = new Object();
+
+    private int readMillis = UnicastDiscovery.READ_MILLIS;
+    private long answeredNanos;
+    private long connectionFailedNanos = System.nanoTime() - FULL_DISCOVERY_NANOS;
+
+    /** Saves most TLS handshakes with a secured tracker of the previous release. */
+    private volatile @Nullable TrackerConnection connection;
+
+    private final ProbeSchedule schedule = new ProbeSchedule(new Random()); // this and the rest are guarded by this
+    private Result result = Result.failure(TrackerStatus.NONE_YET, "");
+    private long dueNanos = System.nanoTime();
 
     /**
-     * Prepares a probe.
+     * The outcome of the last probe.
      *
-     * @param useLongerTimeout whether to use the candidate's increased read timeout, because no other tracker answers
+     * @param refusal the authentication failure, caused by the tracker's credentials or by those of this process
+     * @param problem the reason why the tracker has not answered
      */
-    TrackerProbe(TrackerCandidate candidate, Identity identity, boolean useLongerTimeout) {
+    record Result(
+            @Nullable DiscoveredTracker answer,
+            TrackerStatus status,
+            @Nullable IOException refusal,
+            String problem) {
+        static Result failure(TrackerStatus status, @Nullable String problem) {
+            return new Result(null, status, null, String.valueOf(problem));
+        }
+
+        @Nullable
+        TrackerSession session() {
+            return answer == null ? null : answer.session();
+        }
+    }
+
+    private TrackerProbe(Object scope, Identity identity, TrackerAddress address) {
+        this.scope = scope;
         this.identity = identity;
-        this.candidate = candidate;
-        isGiven = candidate.given;
-        before = candidate.answer;
-        version = candidate.version;
-        readMillis = useLongerTimeout ? candidate.readMillis : UnicastDiscovery.READ_MILLIS;
+        this.address = address;
+    }
+
+    /** Returns the object that stands for a network and for those that are derived from it. */
+    static Object scope(GridNetwork network) {
+        return network.gossip() == Gossip.NONE ? network : network.gossip();
     }
 
     /**
-     * Runs the probe.
+     * Returns the shared probe of a tracker, which the caller must {@linkplain #release release}.
      *
-     * @param connected runs when the connection is accepted, unless the tracker has rejected this process before
+     * @param user runs when the tracker has been found or lost; it must not block
      */
-    void ask(Runnable connected) {
-        MemberCredentials keys = identity.credentials();
-        var place = new HostPort(candidate.address.host(), candidate.address.port());
-        long now = System.nanoTime();
-        TrackerConnection line = candidate.line;
-        boolean isNew = line == null
-                && keys != null
-                && before != null
-                && now - candidate.connectionFailedNanos >= FULL_DISCOVERY_NANOS;
-        if (isNew && keys != null) {
-            line = new TrackerConnection(keys);
-            candidate.line = line;
-        }
-        if (line != null && !line.ping(place, readMillis)) {
-            candidate.closeConnection();
-            candidate.connectionFailedNanos = isNew ? now : candidate.connectionFailedNanos;
-        } else if (line != null && !isNew && before != null && now - candidate.answeredNanos < FULL_DISCOVERY_NANOS) {
-            answer = before;
-            return;
-        }
-        discoverFully(connected); // also after reconnecting, because another process may now be listening
-        candidate.answeredNanos = now;
+    public static TrackerProbe acquire(GridNetwork network, TrackerAddress address, Runnable user) {
+        return acquire(scope(network), network.identity(), address, user);
     }
 
-    private void discoverFully(Runnable connected) {
-        try (Socket socket = UnicastDiscovery.connect(candidate.address, identity)) {
-            if (candidate.refusal == null) {
-                connected.run();
+    static TrackerProbe acquire(Object scope, Identity identity, TrackerAddress address, Runnable user) {
+        synchronized (IN_USE) {
+            for (TrackerProbe probe : IN_USE) {
+                if (probe.scope == scope && probe.identity.equals(identity) && probe.address.equals(address)) {
+                    probe.users.add(user);
+                    return probe;
+                }
             }
-            answer = UnicastDiscovery.ask(socket, identity, version, readMillis).found(before, identity);
+            var probe = new TrackerProbe(scope, identity, address);
+            probe.users.add(user);
+            IN_USE.add(probe);
+            return probe;
+        }
+    }
+
+    /** Ends one use of this probe. The last use closes the connection. */
+    public void release(Runnable user) {
+        synchronized (IN_USE) {
+            users.remove(user);
+            if (users.isEmpty()) {
+                IN_USE.remove(this);
+            }
+        }
+        closeIfUnused();
+    }
+
+    private void closeIfUnused() {
+        if (users.isEmpty()) {
+            TrackerSession session = result().session();
+            if (session != null) {
+                session.close();
+            }
+            closeConnection();
+        }
+    }
+
+    private void closeConnection() {
+        TrackerConnection open = connection;
+        connection = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    private synchronized Result result() {
+        return result;
+    }
+
+    /** Returns whether nothing has been found out since the given result. */
+    @SuppressWarnings("ReferenceEquality")
+    synchronized boolean isLatest(Result known) {
+        return known == result;
+    }
+
+    /** Returns the milliseconds until the next probe is due. */
+    public synchronized long pauseMillis() {
+        long nanos = dueNanos - System.nanoTime();
+        return nanos <= 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(nanos) + 1;
+    }
+
+    /** Probes the tracker if that is due, which also fetches its revocation list. May block for some seconds. */
+    public void ask() {
+        ask(false, false, () -> {});
+    }
+
+    /**
+     * Probes the tracker if that is due, and returns the latest result.
+     *
+     * @param isUrgent whether to probe even before it is due, unless a session is open
+     * @param isPatient whether to wait longer after each timeout, because no other tracker answers
+     * @param connected runs when a connection is accepted, unless the tracker has rejected this process before
+     */
+    Result ask(boolean isUrgent, boolean isPatient, Runnable connected) {
+        Result seen = result();
+        boolean hasChanged = false;
+        synchronized (probing) {
+            Result before = result();
+            TrackerSession session = before.session();
+            if (session != null && session.isOpen()) {
+                keepAlive(session);
+            } else if (!users.isEmpty() && (pauseMillis() == 0 || (isUrgent && isLatest(seen)))) {
+                Result now = probe(before, isPatient, connected);
+                adopt(now);
+                hasChanged = now.session() != null || (now.answer == null) != (before.answer == null);
+            }
+        }
+        closeIfUnused();
+        if (hasChanged) {
+            users.forEach(Runnable::run);
+        }
+        return result();
+    }
+
+    private void keepAlive(TrackerSession session) {
+        synchronized (this) {
+            if (pauseMillis() > 0 || !session.isOpen()) {
+                return;
+            }
+            pause(schedule.afterAnswer());
+        }
+        session.ping();
+        MemberCredentials keys = identity.credentials();
+        if (keys != null) {
+            keys.refresh();
+            keys.renewal().renewIfDue(new HostPort(address.host(), address.port()));
+        }
+    }
+
+    private void pause(long millis) {
+        dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    private synchronized void adopt(Result now) {
+        result = now;
+        boolean wasAccepted = now.status == TrackerStatus.THERE || now.refusal instanceof SSLException;
+        pause(now.answer == null ? schedule.afterFailure(wasAccepted) : schedule.afterAnswer());
+        TrackerSession session = now.session();
+        if (session != null) {
+            long openedNanos = System.nanoTime();
+            session.start(() -> ended(session, openedNanos));
+        }
+    }
+
+    private void ended(TrackerSession session, long openedNanos) {
+        synchronized (this) {
+            if (!session.equals(result.session())) {
+                return;
+            }
+            result = Result.failure(TrackerStatus.SILENT, "the connection has ended");
+            long ageMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - openedNanos);
+            pause(schedule.afterLoss(session.connections(), ageMillis));
+        }
+        users.forEach(Runnable::run);
+    }
+
+    private Result probe(Result before, boolean isPatient, Runnable connected) {
+        readMillis = isPatient ? readMillis : UnicastDiscovery.READ_MILLIS;
+        long now = System.nanoTime();
+        if (pingsWithoutSession(before, now)) {
+            return before;
+        }
+        answeredNanos = now;
+        return discover(
+                before,
+                UnicastDiscovery.VERSION_2,
+                connected); // also after reconnecting, because another process may now be listening
+    }
+
+    /** Returns whether a ping on the standing connection shows that the tracker is still the same process. */
+    private boolean pingsWithoutSession(Result before, long now) {
+        MemberCredentials keys = identity.credentials();
+        if (keys == null || before.answer == null || before.session() != null) {
+            closeConnection();
+            return false;
+        }
+        TrackerConnection line = connection;
+        boolean isNew = line == null && now - connectionFailedNanos >= FULL_DISCOVERY_NANOS;
+        if (isNew) {
+            line = new TrackerConnection(keys);
+            connection = line;
+        }
+        if (line != null && !line.ping(new HostPort(address.host(), address.port()), readMillis)) {
+            closeConnection();
+            connectionFailedNanos = isNew ? now : connectionFailedNanos;
+            return false;
+        }
+        return line != null && !isNew && now - answeredNanos < FULL_DISCOVERY_NANOS;
+    }
+
+    private Result discover(Result before, int version, Runnable connected) {
+        try {
+            DiscoveredTracker answer = connectAndAsk(before, version, connected);
             readMillis = UnicastDiscovery.READ_MILLIS;
-            candidate.refusal = null;
+            return new Result(answer, TrackerStatus.THERE, null, "");
         } catch (NotAdmitted | SSLException e) {
-            candidate.refusal = e;
-            status = e instanceof NotAdmitted && isGiven ? TrackerStatus.DENIED : TrackerStatus.REFUSED;
-            problem = String.valueOf(e.getMessage());
+            TrackerStatus status = e instanceof NotAdmitted ? TrackerStatus.DENIED : TrackerStatus.REFUSED;
+            return new Result(null, status, e, String.valueOf(e.getMessage()));
         } catch (UnicastDiscovery.ConnectFailedException e) {
-            candidate.refusal = null;
-            status = e.refused ? TrackerStatus.REFUSED : TrackerStatus.SILENT;
-            problem = String.valueOf(e.getMessage());
+            return Result.failure(e.refused ? TrackerStatus.REFUSED : TrackerStatus.SILENT, e.getMessage());
         } catch (SocketTimeoutException e) {
             readMillis = (int) READ_TIMEOUT_MILLIS.after(readMillis);
-            problem = String.valueOf(e.getMessage());
+            return new Result(null, TrackerStatus.THERE, before.refusal, String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException e) {
-            version = UnicastDiscovery.VERSION_1 + UnicastDiscovery.VERSION_2 - version;
-            problem = String.valueOf(e.getMessage());
+            if (version == UnicastDiscovery.VERSION_2 && !identity.isMember()) {
+                return discover(before, UnicastDiscovery.VERSION_1, connected); // a Reggie may be restricted to it
+            }
+            return new Result(null, TrackerStatus.THERE, before.refusal, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Stores the result of the probe in the candidate. */
-    void updateCandidate() {
-        candidate.answer = answer;
-        candidate.readMillis = readMillis;
-        candidate.version = version;
-    }
-
-    UnicastDiscovery.@Nullable DiscoveredTracker answer() {
-        return answer;
-    }
-
-    TrackerStatus status() {
-        return status;
-    }
-
-    /** Returns the reason why the tracker did not answer. */
-    String problem() {
-        return problem;
+    private DiscoveredTracker connectAndAsk(Result before, int version, Runnable connected) throws IOException {
+        WatchedSocket socket = UnicastDiscovery.connect(address, identity);
+        boolean isKept = false;
+        try {
+            if (before.refusal == null) {
+                connected.run();
+            }
+            DiscoveredTracker answer = UnicastDiscovery.askForSession(socket, identity, version, readMillis)
+                    .found(before.answer, identity);
+            isKept = answer.session() != null;
+            return answer;
+        } finally {
+            if (!isKept) {
+                Sockets.closeQuietly(socket);
+            }
+        }
     }
 }

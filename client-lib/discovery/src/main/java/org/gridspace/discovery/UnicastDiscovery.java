@@ -12,11 +12,13 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import net.jini.core.lookup.ServiceRegistrar;
+import org.gridspace.jeri.SilenceLimit;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.MemberSocket;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.PlaintextRejection;
+import org.gridspace.keys.WatchedSocket;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -35,12 +37,6 @@ final class UnicastDiscovery {
     /** The timeout for one read. The whole response may take twice as long. */
     static final int READ_MILLIS = 3_000;
 
-    /**
-     * The ID of the plaintext format of version 2: the first bytes of the SHA-1 hash of
-     * {@code net.jini.discovery.plaintext}.
-     */
-    private static final long PLAIN = 0x760F15CB7490CE36L;
-
     private static final int CONNECT_MILLIS = 2_000;
     private static final int MAX_GROUPS = 1_000;
     private static final int MAX_BYTES = 1 << 20;
@@ -51,15 +47,25 @@ final class UnicastDiscovery {
      * The response of a tracker to unicast discovery.
      *
      * @param proxy the serialized proxy, which stays the same as long as the same tracker process is running
+     * @param session the session that the request has opened, which has not been started; null if there is none
      */
-    record Response(TrackerAddress tracker, String[] groups, ByteBuffer proxy) {
+    record Response(
+            TrackerAddress tracker,
+            String[] groups,
+            ByteBuffer proxy,
+            @Nullable TrackerSession session) {
+        /** Returns whether the proxy of one response can stand for that of the other. */
+        boolean isSame(Response other) {
+            return proxy.equals(other.proxy) && Objects.equals(session, other.session);
+        }
+
         /** Returns the tracker with its proxy. The proxy is deserialized only if it differs from the previous one. */
         DiscoveredTracker found(@Nullable DiscoveredTracker before, Identity identity) throws IOException {
-            if (before != null && before.answer.proxy.equals(proxy)) {
+            if (before != null && isSame(before.answer)) {
                 return new DiscoveredTracker(this, before.registrar);
             }
             try {
-                return new DiscoveredTracker(this, MarshalledInput.registrar(proxy.array(), identity));
+                return new DiscoveredTracker(this, MarshalledInput.registrar(proxy.array(), identity, session));
             } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
                 throw new IOException("Cannot deserialize the proxy of the lookup service: " + e, e);
             }
@@ -72,9 +78,14 @@ final class UnicastDiscovery {
             return answer.groups;
         }
 
-        /** Returns whether both responses came from the same tracker process. */
+        @Nullable
+        TrackerSession session() {
+            return answer.session;
+        }
+
+        /** Returns whether both responses came from the same tracker process, and belong to the same session. */
         boolean isSame(DiscoveredTracker other) {
-            return answer.proxy.equals(other.answer.proxy);
+            return answer.isSame(other.answer);
         }
     }
 
@@ -96,12 +107,12 @@ final class UnicastDiscovery {
      *
      * @throws ConnectFailedException if nothing listens at the address or it is unreachable
      */
-    static Socket connect(TrackerAddress tracker, Identity identity) throws ConnectFailedException {
+    static WatchedSocket connect(TrackerAddress tracker, Identity identity) throws ConnectFailedException {
         MemberCredentials keys = identity.credentials();
         if (keys != null) {
             keys.renewal().renewIfDue(new HostPort(tracker.host(), tracker.port()));
         }
-        Socket socket = keys == null ? new Socket() : new MemberSocket();
+        var socket = new WatchedSocket(SilenceLimit.ofTrackers().millis());
         try {
             socket.connect(new InetSocketAddress(tracker.host(), tracker.port()), CONNECT_MILLIS);
             return socket;
@@ -124,15 +135,28 @@ final class UnicastDiscovery {
      *     twice that time
      */
     static Response ask(Socket socket, Identity identity, int version, int readMillis) throws IOException {
+        return ask(socket, identity, version, readMillis, null);
+    }
+
+    /** Like {@link #ask}, but also proposes a session, which only Gridspace trackers accept. */
+    static Response askForSession(WatchedSocket socket, Identity identity, int version, int readMillis)
+            throws IOException {
+        return ask(socket, identity, version, readMillis, socket);
+    }
+
+    private static Response ask(
+            Socket socket, Identity identity, int version, int readMillis, @Nullable WatchedSocket forSession)
+            throws IOException {
         socket.setSoTimeout(readMillis);
         socket.setTcpNoDelay(true);
-        if (socket instanceof MemberSocket member) {
-            member.enter(Objects.requireNonNull(identity.credentials()), readMillis);
+        MemberCredentials keys = identity.credentials();
+        if (keys != null && socket instanceof MemberSocket member) {
+            member.enter(keys, readMillis);
         }
         var in = new DataInputStream(
                 new BufferedInputStream(new BoundedInput(socket.getInputStream(), 2L * readMillis)));
         try {
-            return version == VERSION_1 ? askVersion1(socket, in) : askVersion2(socket, in);
+            return version == VERSION_1 ? askVersion1(socket, in) : askVersion2(socket, in, keys, forSession);
         } catch (ClassNotFoundException | RuntimeException e) {
             throw new IOException("The peer did not send a valid discovery response: " + e, e);
         }
@@ -143,25 +167,44 @@ final class UnicastDiscovery {
         var objects = new MarshalledInput(in);
         byte[] proxy = objects.readMarshalled();
         var tracker = new TrackerAddress(socket.getInetAddress().getHostAddress(), socket.getPort());
-        return new Response(tracker, groups(objects), ByteBuffer.wrap(proxy));
+        return new Response(tracker, groups(objects), ByteBuffer.wrap(proxy), null);
     }
 
-    private static Response askVersion2(Socket socket, DataInputStream in) throws IOException, ClassNotFoundException {
-        send(
-                socket,
-                ByteBuffer.allocate(Integer.BYTES + Short.BYTES + Long.BYTES)
-                        .putInt(VERSION_2)
-                        .putShort((short) 1)
-                        .putLong(PLAIN));
+    private static Response askVersion2(
+            Socket socket, DataInputStream in, @Nullable MemberCredentials keys, @Nullable WatchedSocket forSession)
+            throws IOException, ClassNotFoundException {
+        int formats = forSession == null ? 1 : 2;
+        ByteBuffer request = ByteBuffer.allocate(Integer.BYTES + Short.BYTES + formats * Long.BYTES)
+                .putInt(VERSION_2)
+                .putShort((short) formats);
+        if (forSession != null) {
+            request.putLong(TrackerFrame.SESSION_FORMAT);
+        }
+        send(socket, request.putLong(TrackerFrame.PLAIN_FORMAT));
         int version = in.readInt();
         if (version == PlaintextRejection.FIRST_BYTES) {
             throw new NotAdmitted(PlaintextRejection.REASON);
-        } else if (version != VERSION_2 || in.readLong() != PLAIN) {
+        }
+        long format = version == VERSION_2 ? in.readLong() : 0;
+        if (format == TrackerFrame.PLAIN_FORMAT) {
+            return readPlain(in);
+        } else if (format != TrackerFrame.SESSION_FORMAT || forSession == null) {
             throw new IOException("The peer is not a lookup service that supports plaintext discovery");
         }
+        String refusal = in.readUTF();
+        if (!refusal.isEmpty()) {
+            throw new NotAdmitted(refusal.replaceAll("\\p{Cntrl}", " "));
+        }
+        int connections = in.readInt();
+        Response plain = readPlain(in);
+        return new Response(
+                plain.tracker, plain.groups, plain.proxy, new TrackerSession(forSession, keys, connections));
+    }
+
+    private static Response readPlain(DataInputStream in) throws IOException, ClassNotFoundException {
         var tracker = new TrackerAddress(in.readUTF(), in.readUnsignedShort());
         String[] groups = groups(in);
-        return new Response(tracker, groups, ByteBuffer.wrap(new MarshalledInput(in).readMarshalled()));
+        return new Response(tracker, groups, ByteBuffer.wrap(new MarshalledInput(in).readMarshalled()), null);
     }
 
     private static void send(Socket socket, ByteBuffer question) throws IOException {

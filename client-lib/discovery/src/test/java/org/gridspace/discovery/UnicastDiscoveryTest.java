@@ -68,9 +68,9 @@ class UnicastDiscoveryTest {
                 throw new IllegalStateException(e);
             }
         });
-        try (Socket socket = UnicastDiscovery.connect(
+        try (var socket = UnicastDiscovery.connect(
                 new TrackerAddress(GridNetwork.LOOPBACK, listening.getLocalPort()), Identity.ANONYMOUS)) {
-            return UnicastDiscovery.ask(socket, Identity.ANONYMOUS, version, PATIENCE_MILLIS);
+            return UnicastDiscovery.askForSession(socket, Identity.ANONYMOUS, version, PATIENCE_MILLIS);
         } finally {
             served.handle((done, problem) -> null).join();
         }
@@ -92,6 +92,7 @@ class UnicastDiscoveryTest {
         UnicastDiscovery.Response answer = ask(version, lookupService(registrar(new Handler("found"))));
 
         assertThat(answer.groups()).containsExactly("a", "b");
+        assertThat(answer.session()).isNull();
         assertThat(answer.found(null, Identity.ANONYMOUS).registrar()).hasToString("found");
         assertThat(answer.tracker())
                 .isEqualTo(
@@ -133,7 +134,7 @@ class UnicastDiscoveryTest {
     void found_proxyOfOtherClasses_isRefused() throws Exception {
         var stranger = new Stranger(new java.net.URL("http://127.0.0.1/"));
         UnicastDiscovery.Response answer = ask(2, socket -> {
-            new DataInputStream(socket.getInputStream()).readNBytes(14);
+            new DataInputStream(socket.getInputStream()).readNBytes(22);
             var out = new DataOutputStream(socket.getOutputStream());
             head(out, 0);
             new ObjectOutputStream(out).writeObject(new MarshalledInstance(stranger));
@@ -153,7 +154,7 @@ class UnicastDiscoveryTest {
     @ValueSource(ints = {-1, 1_001, Integer.MAX_VALUE})
     void ask_absurdNumberOfGroups_isRefusedAtOnce(int groups) {
         assertThatThrownBy(() -> ask(2, socket -> {
-                    new DataInputStream(socket.getInputStream()).readNBytes(14);
+                    new DataInputStream(socket.getInputStream()).readNBytes(22);
                     head(new DataOutputStream(socket.getOutputStream()), groups);
                 }))
                 .isInstanceOf(IOException.class)

@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.discovery.TrackerProbe;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.TrackerConnection;
-import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a program's revocation list up to date by asking its trackers. A program may open no new connection for days,
+ * Keeps a program's revocation list up to date by asking its trackers, on the connection that it shares with the
+ * program's discovery. A program may open no new connection for days,
  * and would meanwhile give the keys of its jobs to members that have been revoked. Thread-safe.
  */
 final class RevocationWatcher implements AutoCloseable {
@@ -25,7 +25,8 @@ final class RevocationWatcher implements AutoCloseable {
     private final GridNetwork network;
     private final MemberCredentials credentials;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Map<TrackerAddress, TrackerConnection> connections = new ConcurrentHashMap<>();
+    private final Runnable user = () -> {};
+    private final Map<TrackerAddress, TrackerProbe> probes = new ConcurrentHashMap<>();
 
     private RevocationWatcher(GridNetwork network, MemberCredentials credentials) {
         this.network = network;
@@ -66,15 +67,18 @@ final class RevocationWatcher implements AutoCloseable {
     }
 
     private void ask(TrackerAddress tracker) {
-        TrackerConnection connection = connections.computeIfAbsent(tracker, its -> new TrackerConnection(credentials));
-        if (!connection.ping(new HostPort(tracker.host(), tracker.port()), INTERVAL_MILLIS)) {
-            connections.remove(tracker);
-        }
+        probes.computeIfAbsent(tracker, address -> TrackerProbe.acquire(network, address, user))
+                .ask();
     }
 
     @Override
     public void close() {
         closed.countDown();
-        connections.values().forEach(TrackerConnection::close);
+        for (TrackerAddress tracker : probes.keySet()) {
+            TrackerProbe probe = probes.remove(tracker);
+            if (probe != null) {
+                probe.release(user);
+            }
+        }
     }
 }

@@ -8,10 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
-import java.security.cert.X509Certificate;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -30,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 public class MemberServerSocket extends ServerSocket {
     private static final Logger LOG = System.getLogger(MemberServerSocket.class.getName());
     private static final int MAX_PENDING_HANDSHAKES = 256;
-    private static final int MAX_PERSISTENT_CONNECTIONS = 1_024;
     private static final int DRAIN_TIMEOUT_MILLIS = 1_000;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -38,8 +34,6 @@ public class MemberServerSocket extends ServerSocket {
     private final @Nullable CertificateService desk;
     /** Sockets with a handshake in progress, oldest first. Guarded by itself. */
     private final Set<Socket> handshaking = new LinkedHashSet<>();
-    /** Persistent connections (see {@link TrackerConnection}). Guarded by {@link #handshaking}. */
-    private final Set<Socket> persistent = new HashSet<>();
 
     /** Authenticated sockets for {@link #accept}. An empty element signals that this server socket is closed. */
     private final BlockingQueue<Optional<Socket>> admitted = new LinkedBlockingQueue<>();
@@ -129,46 +123,14 @@ public class MemberServerSocket extends ServerSocket {
                 boolean isIn = handshaking.remove(socket) && !isClosed();
                 if (isIn && purpose == AuthRequest.Purpose.ENTER) {
                     admitted.add(Optional.of(socket));
-                } else if (isIn
-                        && purpose == AuthRequest.Purpose.STAY
-                        && persistent.size() < MAX_PERSISTENT_CONNECTIONS) {
-                    persistent.add(socket);
                 } else {
                     Sockets.closeQuietly(socket);
                 }
             }
         }
-        if (purpose == AuthRequest.Purpose.STAY) {
-            servePersistent(credentials, socket);
-        }
     }
 
-    /** Answers further requests on a persistent connection until the member times out, is revoked or disconnects. */
-    private void servePersistent(MemberCredentials credentials, MemberSocket socket) {
-        try (socket) {
-            socket.setSoTimeout(TrackerConnection.IDLE_TIMEOUT_MILLIS);
-            while (true) {
-                AuthRequest authRequest = AuthRequest.read(socket.readFrame(AuthRequest.MAX_BYTES));
-                if (desk != null) {
-                    desk.renewOwnCertificateIfDue();
-                    desk.recordContact(Objects.requireNonNull(Member.behind(socket.getInetAddress())));
-                }
-                credentials.refresh();
-                socket.getOutputStream()
-                        .write(credentials
-                                .authResponse(authRequest, AuthResponse.Kind.WELCOME, "")
-                                .frame());
-            }
-        } catch (IOException e) {
-            LOG.log(Level.TRACE, "a long-lived connection from a member was closed", e);
-        } finally {
-            synchronized (handshaking) {
-                persistent.remove(socket);
-            }
-        }
-    }
-
-    /** Authenticates a client and returns the purpose of its connection, or null if the client is rejected. */
+    /** Authenticates a client and returns the purpose of its connection, or null if the connection is to end. */
     private AuthRequest.@Nullable Purpose authenticate(MemberCredentials credentials, MemberSocket socket)
             throws IOException {
         socket.setSoTimeout(MemberSocket.HANDSHAKE_MILLIS);
@@ -185,38 +147,15 @@ public class MemberServerSocket extends ServerSocket {
         }
         SSLSession session = socket.handshake(credentials.context());
         AuthRequest authRequest = AuthRequest.read(socket.readFrame(AuthRequest.MAX_BYTES));
-        AuthResponse authResponse;
-        try {
-            authResponse = credentials.authResponse(
-                    authRequest, AuthResponse.Kind.WELCOME, serve(credentials, socket, session, authRequest));
-        } catch (NotAdmitted e) {
-            authResponse = AuthResponse.refused(e);
-        }
-        socket.getOutputStream().write(authResponse.frame());
+        var admission = Admission.of(authRequest, session, socket.getInetAddress(), credentials, desk);
+        socket.getOutputStream().write(admission.response().frame());
         socket.setSoTimeout(0);
-        return authResponse.kind() == AuthResponse.Kind.WELCOME ? authRequest.purpose() : null;
-    }
-
-    /** Handles an authentication request and returns the text of the successful response. */
-    private String serve(
-            MemberCredentials credentials, MemberSocket socket, SSLSession session, AuthRequest authRequest)
-            throws IOException {
-        CertificateService authority = desk;
-        if (authRequest.purpose() == AuthRequest.Purpose.ENTER || authRequest.purpose() == AuthRequest.Purpose.STAY) {
-            Member member = credentials.admit(session);
-            socket.admitted(member, credentials);
-            if (authority != null) {
-                authority.recordContact(member);
-            }
-            return "";
-        } else if (authority == null) {
-            throw new NotAdmitted("this server does not have the grid's certificate authority: use the tracker on"
-                    + " the machine where `gridspace keys init` was run");
-        } else if (authRequest.purpose() == AuthRequest.Purpose.JOIN) {
-            return JoinProtocol.answer(authRequest, authority, credentials.now());
+        Member member = admission.member();
+        if (member == null) {
+            return null;
         }
-        X509Certificate old = MemberCredentials.peerCertificate(session);
-        return authority.renew(credentials.requireUnrevoked(old), old, authRequest.text(), socket.getInetAddress());
+        socket.admitted(member, credentials);
+        return authRequest.purpose();
     }
 
     @Override
@@ -224,7 +163,6 @@ public class MemberServerSocket extends ServerSocket {
         super.close();
         synchronized (handshaking) {
             handshaking.forEach(Sockets::closeQuietly);
-            persistent.forEach(Sockets::closeQuietly);
             admitted.forEach(each -> each.ifPresent(Sockets::closeQuietly));
             admitted.add(Optional.empty());
         }

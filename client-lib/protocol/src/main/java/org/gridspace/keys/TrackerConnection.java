@@ -5,14 +5,11 @@ import java.net.InetSocketAddress;
 import org.gridspace.vocabulary.HostPort;
 
 /**
- * A persistent connection for checking that a tracker is alive. A response on this connection proves that the tracker
+ * A persistent connection for checking that a tracker without sessions is alive. A response on this connection proves that the tracker
  * is still the same process. The response also carries the tracker's revocation list if that list is newer. A check
  * costs about 1% as much as a TLS handshake. Confined to one thread at a time, except for {@link #close}.
  */
 public final class TrackerConnection implements AutoCloseable {
-    /** Time after which a tracker closes an idle connection. */
-    static final int IDLE_TIMEOUT_MILLIS = 60_000;
-
     private final MemberSocket socket = new MemberSocket();
     private final MemberCredentials keys;
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * its local address, and whether the peer has been silent for too long. It counts checks instead of reading a clock, so
  * a pause of this process does not count as silence. An idle socket costs nothing. Thread-safe.
  */
-final class WatchedSocket extends MemberSocket {
+public final class WatchedSocket extends MemberSocket {
     /** The silence limit for a peer that may take any time to reply. */
     static final long UNLIMITED = Long.MAX_VALUE;
 
@@ -33,6 +33,7 @@ final class WatchedSocket extends MemberSocket {
     private final @Nullable MemberCredentials keys;
     private final boolean mustServe;
     private final long silenceMillis;
+    private final boolean watchesOnConnect;
     private final Object lock = new Object();
 
     /** False during the handshake, which has its own timeout and takes the streams below TLS. */
@@ -50,6 +51,17 @@ final class WatchedSocket extends MemberSocket {
      * @param silenceMillis how long the peer may leave sent data unanswered
      */
     WatchedSocket(@Nullable MemberCredentials keys, boolean mustServe, long silenceMillis) {
+        this(keys, mustServe, silenceMillis, true);
+    }
+
+    /** Creates an unconnected socket on which the caller performs the handshakes, and then calls {@link #watch}. */
+    public WatchedSocket(long silenceMillis) {
+        this(null, false, silenceMillis, false);
+    }
+
+    private WatchedSocket(
+            @Nullable MemberCredentials keys, boolean mustServe, long silenceMillis, boolean watchesOnConnect) {
+        this.watchesOnConnect = watchesOnConnect;
         this.keys = keys;
         this.mustServe = mustServe;
         this.silenceMillis = silenceMillis;
@@ -69,6 +81,11 @@ final class WatchedSocket extends MemberSocket {
             close();
             throw e;
         }
+        isWatched = watchesOnConnect;
+    }
+
+    /** Watches the streams that are obtained from now on. */
+    public void watch() {
         isWatched = true;
     }
 

@@ -102,10 +102,11 @@ class TroubledNetworkIT {
                 .endsWith("exit 1");
 
         Machines.on(first, "nft add element inet wall blocked '{ 4235 }'");
-        assertThat(awaitOutput("box", "node status", "does not answer lookups on port 4235"))
-                .contains("gridspace doctor")
-                .doesNotContainPattern("worker +accepting");
-        awaitOutput("box", "peers --connect-timeout 3s", "lookup service at 10.0.0.1:4235; run `gridspace doctor`");
+        assertThat(awaitOutput("box", "doctor --json", "10.0.0.1:4235 \\(Jini calls\\) does not respond"))
+                .contains("ufw allow 4235/tcp");
+        // Members register and look up on the tracker's main port.
+        awaitOutput("box", "node status", "worker +accepting tasks");
+        awaitOutput("box", "peers", "worker +\\S+ +10.0.0.2 ");
         Machines.on(first, "nft flush set inet wall blocked");
     }
 }

@@ -1,16 +1,20 @@
 package com.sun.jini.reggie;
 
 import com.sun.jini.reliableLog.ReliableLog;
+import com.sun.jini.thread.ReadersWriter;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.rmi.NoSuchObjectException;
 import java.rmi.RemoteException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import net.jini.config.Configuration;
 import net.jini.core.entry.Entry;
@@ -37,6 +41,7 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
     private final Administered administered;
     private final AtomicBoolean ending = new AtomicBoolean();
     private volatile @Nullable RegistrationPolicy policy;
+    private volatile Consumer<ServiceID> watcher = id -> {};
 
     /** Receives the actions of administrators on the registrar. The callbacks must not wait for the registrar. */
     public interface Administered {
@@ -99,6 +104,59 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
     public void describe(Entry template, Entry attribute) throws RemoteException {
         super.modifyLookupAttributes(new Entry[] {template}, new Entry[] {null});
         super.addLookupAttributes(new Entry[] {attribute});
+        watcher.accept(((ServiceRegistrar) getServiceProxy()).getServiceID());
+    }
+
+    /** Returns the groups to which the lookup service belongs. */
+    public String[] groups() throws RemoteException {
+        return getMemberGroups();
+    }
+
+    /**
+     * Reports the ID of each present registration, and from now on of each one that is added, changed, cancelled or
+     * expires. Reggie's own events are unsuitable: their listeners are stored in its log, and their leases end.
+     *
+     * @param listener may run under Reggie's lock, so it must neither block nor call the lookup service
+     */
+    public void watch(Consumer<ServiceID> listener) throws IOException {
+        try {
+            var lock = (ReadersWriter) field("concurrentObj").get(this);
+            Field registrations = field("serviceByID");
+            lock.writeLock();
+            try {
+                watcher = listener;
+                var watched = new WatchedMap(listener);
+                ((Map<?, ?>) registrations.get(this)).forEach(watched::put);
+                registrations.set(this, watched);
+            } finally {
+                lock.writeUnlock();
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("Cannot watch the registrations, because Reggie's table is not accessible", e);
+        }
+    }
+
+    /** Reggie's table of registrations by ID, which it changes only with these two methods. */
+    private static final class WatchedMap extends HashMap<Object, Object> {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Consumer<ServiceID> listener;
+
+        WatchedMap(Consumer<ServiceID> listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public @Nullable Object put(Object id, Object registration) {
+            listener.accept((ServiceID) id);
+            return super.put(id, registration);
+        }
+
+        @Override
+        public @Nullable Object remove(Object id) {
+            listener.accept((ServiceID) id);
+            return super.remove(id);
+        }
     }
 
     @Override
@@ -127,7 +185,7 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
     }
 
     /** Returns the item with the given ID, or all items if the ID is null. */
-    private List<MarshalledItem> items(@Nullable ServiceID id) throws RemoteException {
+    public List<MarshalledItem> items(@Nullable ServiceID id) throws RemoteException {
         List<?> found = lookup(new Template(new ServiceTemplate(id, null, null)), Integer.MAX_VALUE).items;
         return found.stream().map(item -> new MarshalledItem((Item) item)).toList();
     }
@@ -146,6 +204,7 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
         synchronized (policy()) {
             checkChange(id, before -> before.with(forms(added)));
             super.addAttributes(id, lease, added);
+            watcher.accept(id);
         }
     }
 
@@ -155,6 +214,7 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
         synchronized (policy()) {
             checkChange(id, before -> before.modified(forms(templates), forms(changes)));
             super.modifyAttributes(id, lease, templates, changes);
+            watcher.accept(id);
         }
     }
 
@@ -164,6 +224,7 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
         synchronized (policy()) {
             checkChange(id, before -> forms(attributes));
             super.setAttributes(id, lease, attributes);
+            watcher.accept(id);
         }
     }
 
@@ -239,10 +300,15 @@ public final class EmbeddedRegistrar extends RegistrarImpl {
         return complete;
     }
 
+    private static Field field(String name) throws NoSuchFieldException {
+        Field field = RegistrarImpl.class.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
     private ReliableLog takeLog() throws IOException {
         try {
-            Field field = RegistrarImpl.class.getDeclaredField("log");
-            field.setAccessible(true);
+            Field field = field("log");
             ReliableLog log = (ReliableLog) field.get(this);
             field.set(this, null);
             return log;

@@ -1,0 +1,201 @@
+package org.gridspace.tracker;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ProtocolException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import org.gridspace.discovery.FoundMember;
+import org.gridspace.discovery.FrameBody;
+import org.gridspace.discovery.TrackerFrame;
+import org.gridspace.discovery.TrackerFrame.Type;
+import org.gridspace.keys.RevocationList;
+
+/**
+ * The tracker's end of one member's session (docs/internals/discovery.md#sessions). It answers pings at once, and other
+ * requests one after the other. It begins a request only while the member is reading, and stops reading while too many
+ * are waiting, so a session holds a bounded amount of memory. Confined to the port's thread.
+ */
+final class MemberSession extends ByteToMessageDecoder {
+    /** Slightly more than the deserialization filter allows for the arguments of a call. */
+    private static final int MAX_CALL_BYTES = 5 << 20;
+
+    /** Enough for the parameters of a topic, and for the description of a lender's worker. */
+    private static final int MAX_SMALL_BYTES = 128 << 10;
+
+    private static final byte[] EMPTY = new byte[0];
+
+    private final TrackerPort port;
+    private final Connections.Connection connection;
+    private final TopicRunner topics;
+    private final SessionSubscriptions subscriptions;
+    private final Queue<TrackerFrame> waiting = new ArrayDeque<>();
+    private long waitingBytes;
+    private boolean isBusy;
+    private boolean hasBegun;
+
+    MemberSession(TrackerPort port, Connections.Connection connection) {
+        this.port = port;
+        this.connection = connection;
+        topics = port.services().topics();
+        subscriptions = new SessionSubscriptions(connection, topics);
+        connection.channel.closeFuture().addListener(closed -> port.threads.onLoop(subscriptions::endAll));
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws IOException {
+        if (!context.channel().isActive()) {
+            in.skipBytes(in.readableBytes());
+            return;
+        } else if (in.readableBytes() < TrackerFrame.HEADER_BYTES) {
+            return;
+        }
+        Type type = Type.of(in.getByte(in.readerIndex() + Integer.BYTES));
+        int limit = type == Type.CALL && !connection.isLender() ? MAX_CALL_BYTES : MAX_SMALL_BYTES;
+        int length = TrackerFrame.checkLength(in.getInt(in.readerIndex()), limit);
+        if (in.readableBytes() >= TrackerFrame.HEADER_BYTES + length) {
+            var frame = new TrackerFrame(type, in.skipBytes(Integer.BYTES + 1).readInt(), new byte[length]);
+            in.readBytes(frame.body());
+            receive(frame);
+        }
+    }
+
+    private void receive(TrackerFrame frame) throws ProtocolException {
+        connection.heard();
+        hasBegun = true;
+        if (frame.type() != Type.PING) {
+            waiting.add(frame);
+            waitingBytes += size(frame);
+        } else {
+            pong(new FrameBody.Reader(frame.body()).number());
+        }
+        proceed();
+    }
+
+    private static int size(TrackerFrame frame) {
+        return TrackerFrame.HEADER_BYTES + frame.body().length;
+    }
+
+    /** Sends the revocation list unasked, unless the member may still be reading the response to its discovery. */
+    void sendRevocations() {
+        if (hasBegun) {
+            pong(0);
+        }
+    }
+
+    private void pong(long knownRevocations) {
+        if (!connection.channel.isWritable()) {
+            return; // the unsent frames are the sign of life
+        }
+        RevocationList list = port.keys == null ? null : port.keys.revoked();
+        var body = new FrameBody.Writer()
+                .number(port.connections.count())
+                .text(list != null && list.number() > knownRevocations ? list.text() : "");
+        connection.send(new TrackerFrame(Type.PONG, 0, body.bytes()).bytes());
+    }
+
+    /** Begins the next request if that is possible, and decides whether to read more. */
+    private void proceed() {
+        if (!isBusy && !waiting.isEmpty() && connection.channel.isWritable()) {
+            TrackerFrame frame = waiting.remove();
+            waitingBytes -= size(frame);
+            isBusy = true;
+            begin(frame);
+        }
+        connection.channel.config().setAutoRead(connection.channel.isWritable() && waitingBytes < MAX_SMALL_BYTES);
+    }
+
+    private void begin(TrackerFrame frame) {
+        if (frame.type() == Type.CALL) {
+            InetAddress caller = connection.address();
+            replyWith(frame.id(), () -> port.services().calls().call(frame.body(), caller));
+        } else {
+            topics.afterKnownChanges(() -> {
+                if (connection.channel.isActive()) {
+                    useTopic(frame);
+                }
+            });
+        }
+    }
+
+    private void useTopic(TrackerFrame frame) {
+        int id = frame.id();
+        var body = new FrameBody.Reader(frame.body());
+        try {
+            switch (frame.type()) {
+                case QUERY -> {
+                    List<FoundMember> found =
+                            List.copyOf(topics.named(body.text()).query(connection.member(), parameters(body)));
+                    replyWith(id, () -> new FrameBody.Writer().members(found).bytes());
+                    return;
+                }
+                case SUBSCRIBE -> subscriptions.start(id, topics.named(body.text()), parameters(body));
+                case UPDATE -> subscriptions.update(id, parameters(body));
+                case UNSUBSCRIBE -> subscriptions.end(id);
+                case PING, CALL, PONG, REPLY, FAILURE, CHANGES ->
+                    throw new ProtocolException("unexpected " + frame.type());
+            }
+            finish(new TrackerFrame(Type.REPLY, id, EMPTY).bytes());
+        } catch (ProtocolException e) {
+            connection.close(e.toString());
+        } catch (RuntimeException e) {
+            subscriptions.end(id);
+            finish(failure(id, TopicRunner.reason(e)));
+        }
+    }
+
+    private static Map<String, String> parameters(FrameBody.Reader body) throws ProtocolException {
+        return FrameBody.checkParameters(body.pairs());
+    }
+
+    private void replyWith(int id, Callable<byte[]> result) {
+        port.threads.offload(port.threads.callsOf(connection), connection, () -> reply(id, result), this::finish);
+    }
+
+    private static byte[] reply(int id, Callable<byte[]> result) throws Exception {
+        try {
+            byte[] body = result.call();
+            TrackerFrame.checkLength(body.length, TrackerFrame.MAX_REPLY_BYTES);
+            return new TrackerFrame(Type.REPLY, id, body).bytes();
+        } catch (IOException e) {
+            return failure(id, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static byte[] failure(int id, String reason) {
+        return new TrackerFrame(
+                        Type.FAILURE, id, new FrameBody.Writer().text(reason).bytes())
+                .bytes();
+    }
+
+    private void finish(byte[] answer) {
+        connection.send(answer);
+        isBusy = false;
+        proceed();
+    }
+
+    /** Unlike the superclass, does not ask for more input, which would defeat the limits of {@link #proceed}. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        discardSomeReadBytes();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        port.threads.resume(connection, () -> {
+            subscriptions.flush();
+            proceed();
+        });
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        connection.close(cause.toString());
+    }
+}
