@@ -1,6 +1,6 @@
 /**
- * Small utilities that all parts of Gridspace share: parsers for sizes and durations, exponential backoff and daemon
- * threads. Imports nothing else of Gridspace.
+ * Small utilities that all parts of Gridspace share: parsers for sizes and durations, exponential backoff, rate
+ * limits and daemon threads. Imports nothing else of Gridspace.
  */
 @Internal
 @NullMarked

@@ -11,6 +11,8 @@ import java.net.InetAddress;
 public enum ServicePort {
     /** Gossip between members. */
     GOSSIP(4170),
+    /** Chunks of large data that a worker uploads to other workers. */
+    CHUNKS(4231),
     /** Downloads of Jini proxies over HTTP. */
     DOWNLOADS(4232),
     /** Replication between hosts. */
@@ -26,7 +28,7 @@ public enum ServicePort {
     /** The last port of the range. */
     public static final int LAST = 4235;
 
-    private static final int HIGHEST_SPARE = 4231;
+    private static final int HIGHEST_SPARE = 4230;
     private static final int LOWEST_SPARE = 4172;
 
     private final int number;

@@ -14,6 +14,7 @@ final class ChunkCodec {
             case Opcode.FIND_PIECES -> new PieceRequest.Find(sequence, readHashes(in));
             case Opcode.PUT_PIECE -> new PieceRequest.Put(sequence, readHash(in), readChunk(in));
             case Opcode.GET_PIECE -> new PieceRequest.Get(sequence, readHash(in));
+            case Opcode.GET_ANY_PIECE -> new PieceRequest.GetAny(sequence, readHashes(in), in.number());
             case Opcode.DROP_PIECES -> new PieceRequest.Drop(sequence, readHashes(in));
             case Opcode.OPEN_INPUT ->
                 new PieceRequest.OpenInput(sequence, in.string(WireLimits.INPUT_NAME, "input name"));

@@ -54,6 +54,7 @@ final class Opcode {
     static final int GET_PIECE = 0x62;
     static final int DROP_PIECES = 0x63;
     static final int OPEN_INPUT = 0x64;
+    static final int GET_ANY_PIECE = 0x65;
     static final int REQUEST_BATCH = 0x7f;
 
     static final int DONE = 0x81;

@@ -47,6 +47,31 @@ public sealed interface PieceRequest extends Request {
     }
 
     /**
+     * Downloads the one of several chunks that the host has sent least recently in reply to such a request. Workers that
+     * share chunks thus get different ones. Reply: as for {@link Get}, or {@link Reply.Done} ("busy") if the host has
+     * sent all of them within the last {@code minAgeMillis}.
+     */
+    record GetAny(long sequence, List<ChunkHash> names, long minAgeMillis) implements PieceRequest {
+        /** The first protocol version that has this request. */
+        public static final int SINCE = 4;
+
+        /** Copies the list. */
+        public GetAny {
+            names = List.copyOf(names);
+        }
+
+        @Override
+        public int since() {
+            return SINCE;
+        }
+
+        @Override
+        public <R> R accept(RequestVisitor<R> visitor) {
+            return visitor.getAnyPiece(this);
+        }
+    }
+
+    /**
      * Releases the chunks retained by one {@link Find} or {@link Put}. Chunks that no other request retains may be
      * deleted. Reply: {@link Reply.Done}.
      */

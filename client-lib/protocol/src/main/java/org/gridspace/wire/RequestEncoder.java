@@ -122,6 +122,14 @@ record RequestEncoder(WireWriter out) implements RequestVisitor<WireWriter> {
     }
 
     @Override
+    public WireWriter getAnyPiece(PieceRequest.GetAny request) {
+        begin(Opcode.GET_ANY_PIECE, request);
+        ChunkCodec.write(request.names(), out);
+        out.number(request.minAgeMillis());
+        return out;
+    }
+
+    @Override
     public WireWriter dropPieces(PieceRequest.Drop request) {
         begin(Opcode.DROP_PIECES, request);
         ChunkCodec.write(request.names(), out);

@@ -37,6 +37,8 @@ public interface RequestVisitor<R> {
 
     R getPiece(PieceRequest.Get request);
 
+    R getAnyPiece(PieceRequest.GetAny request);
+
     R dropPieces(PieceRequest.Drop request);
 
     R openInput(PieceRequest.OpenInput request);

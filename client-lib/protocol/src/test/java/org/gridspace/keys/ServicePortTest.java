@@ -27,8 +27,9 @@ class ServicePortTest {
     void bind_severalProcessesOnOneMachine_stayInTheRangeUntilItIsFull() throws IOException {
         assertThat(bind(ServicePort.SPACE, "10.0.0.1", 0)).isEqualTo(4234);
         assertThat(bind(ServicePort.GOSSIP, "10.0.0.1", 0)).isEqualTo(4170);
-        assertThat(bind(ServicePort.GOSSIP, "10.0.0.1", 0)).isEqualTo(4231);
-        for (int spare = 4230; spare >= 4172; spare--) {
+        assertThat(bind(ServicePort.GOSSIP, "10.0.0.1", 0)).isEqualTo(4230);
+        assertThat(bind(ServicePort.CHUNKS, "10.0.0.1", 0)).isEqualTo(4231);
+        for (int spare = 4229; spare >= 4172; spare--) {
             assertThat(bind(ServicePort.SPACE, "10.0.0.1", 0)).isEqualTo(spare);
         }
         assertThat(bind(ServicePort.SPACE, "10.0.0.1", 0)).isZero();

@@ -144,6 +144,11 @@ final class Samples {
         return all;
     }
 
+    /** Returns the requests that protocol version 4 added. */
+    static Map<String, Request> requestsSince4() {
+        return Map.of("GetAny", new PieceRequest.GetAny(39, List.of(PIECE), 100));
+    }
+
     /** Returns the replies that protocol version 2 added. */
     static Map<String, Reply> repliesSince2() {
         Map<String, Reply> all = new LinkedHashMap<>();

@@ -27,7 +27,11 @@ class WireFormatTest {
 
     @Test
     void samples_nameEveryMessage() {
-        assertThat(Stream.of(Samples.requests(), Samples.requestsSince2(), Samples.requestsSince3())
+        assertThat(Stream.of(
+                                Samples.requests(),
+                                Samples.requestsSince2(),
+                                Samples.requestsSince3(),
+                                Samples.requestsSince4())
                         .flatMap(samples -> samples.values().stream())
                         .map(Object::getClass)
                         .distinct())
@@ -101,6 +105,7 @@ class WireFormatTest {
         var template = new Template(EntryType.NO_JOB_ENTRIES, new byte[0]);
         var take = new Request.Match(7, MatchKind.TAKE, 0, template, 0, 0);
         actual.put("Match without job entries", HEX.formatHex(frame(take)));
+        Samples.requestsSince4().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
         var preface = new WireWriter(64);
         ClientPreface.current().write(preface);
         actual.put("client preface", HEX.formatHex(preface.toByteArray()));
@@ -137,6 +142,7 @@ class WireFormatTest {
         List<Request> requests = new ArrayList<>(Samples.requests().values());
         requests.addAll(Samples.requestsSince2().values());
         requests.addAll(Samples.requestsSince3().values());
+        requests.addAll(Samples.requestsSince4().values());
         for (Request request : requests) {
             byte[] bytes = frame(request);
             List<Request> read = RequestCodec.read(body(bytes));

@@ -2,6 +2,7 @@ package org.gridspace.worker;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import org.gridspace.common.TokenBucket;
 import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;
 

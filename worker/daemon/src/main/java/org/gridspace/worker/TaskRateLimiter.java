@@ -1,5 +1,6 @@
 package org.gridspace.worker;
 
+import org.gridspace.common.TokenBucket;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;

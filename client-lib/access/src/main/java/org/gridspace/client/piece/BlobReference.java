@@ -33,7 +33,7 @@ public record BlobReference(long length, ChunkHash root) {
     }
 
     /** Returns the number of data chunks, not counting those of chunk lists. */
-    long chunkCount() {
+    public long chunkCount() {
         return length / CHUNK_BYTES + (length % CHUNK_BYTES == 0 ? 0 : 1);
     }
 

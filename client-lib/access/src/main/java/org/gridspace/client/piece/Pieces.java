@@ -97,6 +97,18 @@ public final class Pieces implements AutoCloseable {
         return new BlobInputStream(line(shouldRetry), blob);
     }
 
+    /** Returns the names of a blob's data chunks in order. Fails in the same ways as reading the blob. */
+    public List<ChunkHash> chunkNames(BlobReference blob) throws IOException {
+        try (ReconnectingChannel line = line(retryPolicy)) {
+            return chunkNames(line, blob);
+        }
+    }
+
+    /** Returns a client that downloads single chunks in any order. The space must support {@link PieceRequest.GetAny}. */
+    public ChunkFetcher fetcher() {
+        return new ChunkFetcher(line(retryPolicy));
+    }
+
     /** Keeps a blob for another hour and returns whether all of its chunks still exist. */
     public boolean renew(BlobReference blob) throws IOException {
         boolean isComplete = true;
@@ -175,17 +187,21 @@ public final class Pieces implements AutoCloseable {
     }
 
     private static void collect(ReconnectingChannel line, BlobReference blob, Set<ChunkHash> names) throws IOException {
-        if (blob.length() == 0) {
-            return;
+        if (!blob.isSingleChunk()) {
+            collect(line, blob.list(), names);
         }
+        names.addAll(chunkNames(line, blob));
+    }
+
+    private static List<ChunkHash> chunkNames(ReconnectingChannel line, BlobReference blob) throws IOException {
         if (blob.isSingleChunk()) {
-            names.add(blob.root());
-            return;
+            return blob.length() == 0 ? List.of() : List.of(blob.root());
         }
-        collect(line, blob.list(), names);
+        List<ChunkHash> names = new ArrayList<>();
         var list = new BlobInputStream(line, blob.list());
         for (long left = blob.chunkCount(); left > 0; left--) {
             names.add(ChunkHash.read(ByteBuffer.wrap(list.readNBytes(ChunkHash.BYTES))));
         }
+        return names;
     }
 }

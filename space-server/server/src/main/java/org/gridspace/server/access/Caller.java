@@ -164,8 +164,12 @@ final class Caller {
     /** Returns whether the session holds, or has recently held, a task of the job that an entry names. */
     boolean hasLeasedFromJobOf(EntryFields entry) {
         UUID job = entry.job();
-        return job != null
-                && (leasedJobs.contains(job) || tasksIn(view.held()).stream().anyMatch(task -> job.equals(task.job())));
+        return job != null && (leasedJobs.contains(job) || holdsTaskOf(job));
+    }
+
+    /** Returns whether the session holds a task of a job now. */
+    boolean holdsTaskOf(UUID job) {
+        return tasksIn(view.held()).stream().anyMatch(task -> job.equals(task.job()));
     }
 
     /** Returns the tasks that the session holds of the job that an entry or template names. */

@@ -72,7 +72,7 @@ record EntryFields(ClassifiedType type, byte[] packed) {
     /** Returns the ID in the field {@code job} or {@code ofJob}, or null if that field does not contain one. */
     @Nullable
     UUID job() {
-        ByteBuffer value = value(kind() == EntryKind.TIMING || kind() == EntryKind.DETAILS ? "ofJob" : "job");
+        ByteBuffer value = value(type.fieldIndexes().containsKey("ofJob") ? "ofJob" : "job");
         return value == null || value.remaining() != UUID_BYTES || value.get() != UUID_TAG
                 ? null
                 : new UUID(value.getLong() ^ Long.MIN_VALUE, value.getLong() ^ Long.MIN_VALUE); // sign bits are flipped

@@ -3,6 +3,7 @@ package org.gridspace.server.access;
 import java.util.List;
 import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.AttestedResultEntry;
+import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.GrantedTaskEntry;
@@ -59,6 +60,7 @@ enum EntryKind {
     DETAILS(JobDetailsEntry.class),
     LOG(LogEntry.class),
     TIMING(TimingEntry.class),
+    CHUNK_HOLDER(ChunkHolderEntry.class),
     THANKS(ThanksEntry.class),
     /** The remaining entries of the previous release's masters. */
     DESCRIPTION(AnnouncementEntry.class, InputEntry.class);

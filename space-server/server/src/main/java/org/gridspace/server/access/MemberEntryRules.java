@@ -41,14 +41,16 @@ final class MemberEntryRules implements EntryRules {
     private final Caller caller;
     private final WorkerMessageLimiter limiter;
     private final TimingLimiter timings;
+    private final ChunkHolderRules holders;
 
     /** Entries that outlive their jobs: the template with which any master may remove them down to a limit. */
     private record History(Supplier<Entry> template, int limit) {}
 
-    MemberEntryRules(Caller caller, WorkerMessageLimiter limiter, TimingLimiter timings) {
+    MemberEntryRules(Caller caller, WorkerMessageLimiter limiter, TimingLimiter timings, ChunkHolderRules holders) {
         this.caller = caller;
         this.limiter = limiter;
         this.timings = timings;
+        this.holders = holders;
     }
 
     @Override
@@ -69,6 +71,8 @@ final class MemberEntryRules implements EntryRules {
             limiter.admit(caller, entry, written.leaseMillis());
         } else if (kind == EntryKind.TIMING && caller.has(Right.RUN_JOBS)) {
             timings.admit(caller, caller.type(written.typeId()), entry, written.leaseMillis());
+        } else if (kind == EntryKind.CHUNK_HOLDER && caller.has(Right.RUN_JOBS)) {
+            holders.admit(caller, entry, written.leaseMillis());
         } else if (!isReportOnHeldTask(entry)) {
             if (isReport(entry) && caller.has(Right.RUN_JOBS) && !caller.controlsJobOf(entry)) {
                 // Not logged as a denial, because an honest worker's report can arrive just after its lease has ended.
@@ -328,6 +332,7 @@ final class MemberEntryRules implements EntryRules {
         boolean isWorkerReport = kind == EntryKind.OUTPUT
                 || kind == EntryKind.ATTEMPT
                 || kind == EntryKind.WORKER_MESSAGE
+                || kind == EntryKind.CHUNK_HOLDER
                 || kind == EntryKind.TIMING;
         boolean isWriter = stored.writer() == caller.view().party();
         if (cancels && isWriter && (isWorkerReport || kind == EntryKind.THANKS)) {

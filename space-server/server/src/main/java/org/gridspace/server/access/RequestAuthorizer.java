@@ -34,12 +34,14 @@ public final class RequestAuthorizer {
         private final SpaceAccessControl permits;
         private final WorkerMessageLimiter limiter;
         private final TimingLimiter timings;
+        private final ChunkHolderRules holders;
 
         /** @param clock supplies space time in milliseconds */
         public Factory(SpaceAccessControl permits, LongSupplier clock) {
             this.permits = permits;
             this.limiter = new WorkerMessageLimiter(clock);
             this.timings = new TimingLimiter(clock);
+            this.holders = new ChunkHolderRules(clock);
         }
 
         /** Returns an authorizer for a session, which is valid while the member has the given rights. */
@@ -50,7 +52,9 @@ public final class RequestAuthorizer {
             }
             return new RequestAuthorizer(
                     caller,
-                    session.isScoped() ? new TaskEntryRules(caller) : new MemberEntryRules(caller, limiter, timings),
+                    session.isScoped()
+                            ? new TaskEntryRules(caller)
+                            : new MemberEntryRules(caller, limiter, timings, holders),
                     locks);
         }
     }
@@ -210,7 +214,7 @@ public final class RequestAuthorizer {
 
     private Request checkListing(Request.OpenContents open) throws AccessRefusedException {
         if (open.transaction() == 0) {
-            if (!caller.has(Right.READ) && !isJobList(open.templates())) {
+            if (!caller.has(Right.READ) && !isJobList(open.templates()) && !ChunkHolderRules.isSample(caller, open)) {
                 throw caller.lacks(Right.READ);
             }
             return open;

@@ -41,6 +41,7 @@ public final class RequiredRights {
                     Request.Ask.class,
                     HeapRequest.ReadHeap.class,
                     PieceRequest.Get.class,
+                    PieceRequest.GetAny.class,
                     PieceRequest.OpenInput.class,
                     PieceRequest.Find.class),
             EnumSet.of(Right.READ, Right.WRITE),
@@ -65,6 +66,7 @@ public final class RequiredRights {
     private static final Set<Class<?>> ALLOWED_TO_WORKERS = Set.of(
             HeapRequest.ReadHeap.class,
             PieceRequest.Get.class,
+            PieceRequest.GetAny.class,
             PieceRequest.Find.class,
             PieceRequest.Put.class,
             Request.InheritRegistrations.class);

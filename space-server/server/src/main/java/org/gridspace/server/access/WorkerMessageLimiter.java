@@ -1,17 +1,12 @@
 package org.gridspace.server.access;
 
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.gridspace.vocabulary.Refusal;
 
 /**
  * Limits the number of messages that workers write for other owners' jobs: offers to run a job, and requests for a
- * job's key. A message counts for the whole lease with which it was written, so the count includes messages that are
- * still on their way to the log. A new leader starts counting from zero. Confined to the space's thread.
+ * job's key. Confined to the space's thread.
  */
 final class WorkerMessageLimiter {
     static final int MAX_BYTES = 8 << 10;
@@ -22,25 +17,11 @@ final class WorkerMessageLimiter {
 
     static final int MAX_PER_MEMBER = 8_000;
 
-    private final LongSupplier clock;
-    private final Map<String, Account> accounts = new HashMap<>();
-
-    private record Message(UUID job, long expiresAtMillis) {}
-
-    private static final class Account {
-        final PriorityQueue<Message> messages = new PriorityQueue<>(Comparator.comparingLong(Message::expiresAtMillis));
-        final Map<UUID, Integer> countByJob = new HashMap<>();
-
-        void expire(long nowMillis) {
-            while (!messages.isEmpty() && messages.element().expiresAtMillis() <= nowMillis) {
-                countByJob.computeIfPresent(messages.remove().job(), (job, count) -> count == 1 ? null : count - 1);
-            }
-        }
-    }
+    private final LeasedWriteCounter messages;
 
     /** @param clock supplies space time in milliseconds */
     WorkerMessageLimiter(LongSupplier clock) {
-        this.clock = clock;
+        this.messages = new LeasedWriteCounter(clock);
     }
 
     /** Counts a message, or refuses it if it exceeds a limit. */
@@ -56,10 +37,7 @@ final class WorkerMessageLimiter {
                     "it must name a job, contain valid values of at most " + MAX_BYTES
                             + " bytes, and have a lease of at most " + MAX_LEASE_MILLIS + " ms");
         }
-        long now = clock.getAsLong();
-        Account account = accounts.computeIfAbsent(caller.member().name(), name -> new Account());
-        account.expire(now);
-        if (account.messages.size() >= MAX_PER_MEMBER || account.countByJob.getOrDefault(job, 0) >= MAX_PER_JOB) {
+        if (!messages.tryAdd(caller.member(), job, leaseMillis, MAX_PER_JOB, MAX_PER_MEMBER)) {
             throw new AccessRefusedException(
                     Refusal.LIMIT,
                     caller.member()
@@ -67,7 +45,5 @@ final class WorkerMessageLimiter {
                             + MAX_PER_JOB + " per job and " + MAX_PER_MEMBER
                             + " in total. Try again when their leases have expired");
         }
-        account.messages.add(new Message(job, now + leaseMillis));
-        account.countByJob.merge(job, 1, Integer::sum);
     }
 }

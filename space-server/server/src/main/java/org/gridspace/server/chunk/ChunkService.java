@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gridspace.client.session.ChunkConnection;
@@ -41,6 +42,8 @@ public final class ChunkService implements AutoCloseable {
     private final ScheduledThreadPoolExecutor forClients = threads(THREADS_FOR_CLIENTS);
     private final ScheduledThreadPoolExecutor forHosts = threads(THREADS_FOR_HOSTS);
     private final UnreachableHosts unreachableHosts = new UnreachableHosts(System::nanoTime);
+    private final SentChunks sentChunks = new SentChunks();
+    private final LongAdder sentBytes = new LongAdder();
     private @Nullable ChunkDirectory folder; // this field and the next are guarded by this
     private @Nullable ChunkStore store;
     /** Written only while holding the lock. */
@@ -125,6 +128,9 @@ public final class ChunkService implements AutoCloseable {
         private Reply answer(PieceRequest request) {
             try {
                 Reply reply = reply(request);
+                if (reply instanceof Reply.PieceIs piece) {
+                    sentBytes.add(piece.bytes().length);
+                }
                 return closed ? shuttingDown(request) : reply; // the request may not have reached the other hosts
             } catch (ChunkStoreFullException e) {
                 return refused(request, String.valueOf(e.getMessage()));
@@ -163,6 +169,9 @@ public final class ChunkService implements AutoCloseable {
                 return put(here, put);
             } else if (request instanceof PieceRequest.Get get) {
                 return get(here, get);
+            } else if (request instanceof PieceRequest.GetAny any) {
+                ChunkHash name = sentChunks.select(any.names(), any.minAgeMillis(), System.nanoTime());
+                return name == null ? new Reply.Done(sequence) : get(here, new PieceRequest.Get(sequence, name));
             }
             if (request instanceof PieceRequest.Drop drop) {
                 here.drop(drop.names());
@@ -261,6 +270,11 @@ public final class ChunkService implements AutoCloseable {
      */
     public Session openHostSession() {
         return new Session(forHosts, List::of);
+    }
+
+    /** Returns the total size of the chunks that this host has sent in replies. */
+    public long sentBytes() {
+        return sentBytes.sum();
     }
 
     /** Stops the service and deletes the chunks if their directory is temporary. */

@@ -252,6 +252,11 @@ public final class SpaceServer implements AutoCloseable {
         return address;
     }
 
+    /** Returns the total size of the chunks that have been downloaded from this server's port. */
+    public long sentChunkBytes() {
+        return loop.registry().chunkService().sentBytes();
+    }
+
     /** Returns the access control of a space in this process, or null if this process does not host that space. */
     public @Nullable SpaceAccessControl permits(UUID space) {
         SpaceEventLoop its = loop.registry().find(space);

@@ -97,6 +97,11 @@ record RequestTranslator(long session, String peer) implements RequestVisitor<Co
     }
 
     @Override
+    public Command getAnyPiece(PieceRequest.GetAny request) {
+        throw noCommand(request);
+    }
+
+    @Override
     public Command dropPieces(PieceRequest.Drop request) {
         throw noCommand(request);
     }

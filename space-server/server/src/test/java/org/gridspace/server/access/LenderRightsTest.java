@@ -61,11 +61,12 @@ class LenderRightsTest extends JobScenario {
     /**
      * The operations that succeed on an entry with the number of task 0: without a lease, with the lease of task 0, and
      * in the scoped session of task 0. Tasks and subtasks of other shapes are tested in {@link JobProtectionTest}, and
-     * timings that name the lender's worker in {@link TimingRightsTest}.
+     * timings that name the lender's worker in {@link TimingRightsTest}, and complete holder entries in {@link ChunkHolderRightsTest}.
      */
     private static final String ENTRIES = """
             AnnouncementEntry   |                    |                    |
             AttestedResultEntry |                    |                    |
+            ChunkHolderEntry    |                    |                    |
             CodeEntry           |                    | read               |
             ControlEntry        |                    | read               |
             GrantedTaskEntry    |                    |                    |
@@ -362,6 +363,7 @@ class LenderRightsTest extends JobScenario {
         denied(n -> new PieceRequest.Drop(n, List.of(HASH, HASH)));
         denied(n -> new PieceRequest.OpenInput(n, "input"));
         assertThat(accepted(n -> new PieceRequest.Get(n, HASH))).isInstanceOf(Reply.PieceIs.class);
+        assertThat(accepted(n -> new PieceRequest.GetAny(n, List.of(HASH), 0))).isInstanceOf(Reply.PieceIs.class);
         lender = connect(Role.LENDER, ClientPreface.FOR_CHUNKS | ClientPreface.FROM_HOST);
         denied(n -> new PieceRequest.Drop(n, List.of(HASH, HASH)));
         lender = open(Role.LENDER);

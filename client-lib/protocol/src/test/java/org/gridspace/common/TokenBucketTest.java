@@ -1,4 +1,4 @@
-package org.gridspace.worker;
+package org.gridspace.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

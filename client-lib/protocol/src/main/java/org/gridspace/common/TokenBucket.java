@@ -1,4 +1,4 @@
-package org.gridspace.worker;
+package org.gridspace.common;
 
 import java.util.concurrent.TimeUnit;
 
@@ -6,20 +6,20 @@ import java.util.concurrent.TimeUnit;
  * Limits a rate with a token bucket whose capacity is one second's worth of tokens. A caller that takes more tokens
  * than are available goes into debt and must wait until the debt is repaid. Thread-safe.
  */
-final class TokenBucket {
+public final class TokenBucket {
     private final long perSecond;
     private double left; // guarded by this; negative when in debt
     private long atNanos; // guarded by this
 
     /** Creates a full bucket. */
-    TokenBucket(long perSecond, long nowNanos) {
+    public TokenBucket(long perSecond, long nowNanos) {
         this.perSecond = perSecond;
         this.left = perSecond;
         this.atNanos = nowNanos;
     }
 
     /** Takes the given number of tokens if they are available, and returns whether they were. */
-    synchronized boolean tryTake(long amount, long nowNanos) {
+    public synchronized boolean tryTake(long amount, long nowNanos) {
         take(0, nowNanos);
         boolean enough = left >= amount;
         left -= enough ? amount : 0;
@@ -27,7 +27,7 @@ final class TokenBucket {
     }
 
     /** Takes the given number of tokens and returns how many nanoseconds the caller must wait. */
-    synchronized long take(long amount, long nowNanos) {
+    public synchronized long take(long amount, long nowNanos) {
         double gained = (double) (nowNanos - atNanos) * perSecond / TimeUnit.SECONDS.toNanos(1);
         left = Math.min(perSecond, left + gained) - amount;
         atNanos = nowNanos;
