@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * cannot run the tasks after all, but never excludes one that can. Immutable.
  *
  * @param owner the key of the owner who is charged for the tasks; empty for the tasks of several owners
+ * @param ownerName the display name of that owner, which is unverified in a grid without credentials
  * @param user the owner ID in the job's entries, which a worker that accepts only its own tasks registers as
  *     {@code owner}; empty for the tasks of several users
  * @param trusted the keys of the only owners whose workers may run the tasks; empty if any worker may
@@ -25,6 +26,7 @@ import java.util.regex.Pattern;
 public record WorkerNeeds(
         Purpose purpose,
         String owner,
+        String ownerName,
         String user,
         Set<String> trusted,
         int java,
@@ -36,7 +38,7 @@ public record WorkerNeeds(
     /** Any worker, for the tasks of any owner. */
     public static final WorkerNeeds ANY = of(Purpose.TASKS, "", "");
 
-    private static final int FIELDS = 10;
+    private static final int FIELDS = 11;
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}._?=-]{0,64}");
 
     /** The reasons for which a worker connects to a space. */
@@ -57,7 +59,7 @@ public record WorkerNeeds(
     public WorkerNeeds {
         trusted = Collections.unmodifiableSet(new TreeSet<>(trusted));
         labels = Collections.unmodifiableSet(new TreeSet<>(labels));
-        List.of(owner, user, sandbox).forEach(WorkerNeeds::requireWord);
+        List.of(owner, ownerName, user, sandbox).forEach(WorkerNeeds::requireWord);
         trusted.forEach(WorkerNeeds::requireWord);
         labels.forEach(WorkerNeeds::requireWord);
         if (java < 0 || memoryBytes < 0 || slotsPerTask < 1 || quorum < 1) {
@@ -73,7 +75,7 @@ public record WorkerNeeds(
 
     /** Returns the needs of tasks that any worker can run, or of credits. */
     public static WorkerNeeds of(Purpose purpose, String owner, String user) {
-        return new WorkerNeeds(purpose, owner, user, Set.of(), 0, "", Set.of(), 0, 1, 1);
+        return new WorkerNeeds(purpose, owner, owner, user, Set.of(), 0, "", Set.of(), 0, 1, 1);
     }
 
     /** Returns the fields, separated by colons. A later release may append further fields. */
@@ -82,6 +84,7 @@ public record WorkerNeeds(
                 ":",
                 purpose.name().toLowerCase(Locale.ROOT),
                 owner,
+                ownerName,
                 user,
                 String.join(",", trusted),
                 Integer.toString(java),
@@ -102,13 +105,14 @@ public record WorkerNeeds(
                 Purpose.valueOf(fields[0].toUpperCase(Locale.ROOT)),
                 fields[1],
                 fields[2],
-                words(fields[3]),
-                Integer.parseInt(fields[4]),
-                fields[5],
-                words(fields[6]),
-                Long.parseLong(fields[7]),
-                Integer.parseInt(fields[8]),
-                Integer.parseInt(fields[9]));
+                fields[3],
+                words(fields[4]),
+                Integer.parseInt(fields[5]),
+                fields[6],
+                words(fields[7]),
+                Long.parseLong(fields[8]),
+                Integer.parseInt(fields[9]),
+                Integer.parseInt(fields[10]));
     }
 
     private static Set<String> words(String list) {
