@@ -35,11 +35,11 @@ public record WorkerNeeds(
         long memoryBytes,
         int slotsPerTask,
         int quorum) {
-    /** Any worker, for the tasks of any owner. */
-    public static final WorkerNeeds ANY = of(Purpose.TASKS, "", "");
-
     private static final int FIELDS = 11;
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}._?=-]{0,64}");
+
+    /** Any worker, for the tasks of any owner. */
+    public static final WorkerNeeds ANY = of(Purpose.TASKS, "", "");
 
     /** The reasons for which a worker connects to a space. */
     public enum Purpose {
