@@ -2,6 +2,9 @@ package org.gridspace.tracker;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Random;
+import org.gridspace.discovery.GridContacts;
+import org.gridspace.discovery.MemberQuery;
 
 /** Lists the topics that a tracker serves. Stateless. */
 final class Topics {
@@ -10,6 +13,8 @@ final class Topics {
     /** Creates the topics of one tracker, by name. The view is still empty. */
     static Map<String, Topic> of(MemberView view) {
         Map<String, Topic> topics = new HashMap<>();
+        topics.put(MemberQuery.TOPIC, new MemberTopic(view));
+        topics.put(GridContacts.TOPIC, new ContactTopic(view, new Random()));
         return topics;
     }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,15 +12,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jini.core.lookup.ServiceRegistrar;
 import org.gridspace.common.MachineName;
+import org.gridspace.keys.Identity;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -37,16 +42,25 @@ public final class Gossip {
     private static final Logger LOG = System.getLogger(Gossip.class.getName());
     private static final long FRESH_MILLIS = 3_000;
 
+    /** What a process with a tracker fetches for members without one. It exceeds a message if the grid does. */
+    private static final MemberQuery RELAYED_SAMPLE = MemberQuery.ALL.sample(2 * MembershipTable.SAMPLE_SIZE);
+
     private final boolean isOn;
 
-    private final MembershipTable known = new MembershipTable();
+    private final MembershipTable known = new MembershipTable(new Random());
+    private final QueryForwarding forwarding = new QueryForwarding();
+
+    /** Gives each process its own stable order of endpoints, so that no member is first for all. */
+    private final long salt = ThreadLocalRandom.current().nextLong();
+
     private final List<TrackerDiscovery> searches = new CopyOnWriteArrayList<>();
+    private final Set<TrackerDiscovery> learners = ConcurrentHashMap.newKeySet();
     private final Map<UUID, Runnable> unannounced = new ConcurrentHashMap<>();
     private volatile List<HostPort> peers;
     private volatile @Nullable SearchTargets aim;
     private volatile @Nullable ActiveState active;
     private volatile long lastExchangeMillis = now() - GridMember.LEASE_MILLIS;
-    private volatile long listedMillis = lastExchangeMillis;
+    private volatile long sampledMillis = lastExchangeMillis;
     private volatile boolean isAlone;
     private volatile int maxAnswers;
     private volatile boolean isBetweenGrids;
@@ -63,7 +77,8 @@ public final class Gossip {
         ALONE
     }
 
-    private record ActiveState(GridNetwork network, PeerCache peerCache, GossipScheduler rounds) {}
+    private record ActiveState(
+            GridNetwork network, PeerCache peerCache, GridContacts contacts, GossipScheduler rounds) {}
 
     private record SearchTargets(List<TrackerAddress> trackers, Set<String> groups) {}
 
@@ -90,7 +105,8 @@ public final class Gossip {
         return HostPort.parse(text.strip().replaceFirst("/\\p{XDigit}{8}$", ""), GossipServer.DEFAULT_PORT);
     }
 
-    private static long now() {
+    /** Returns the time of gossip, in milliseconds of a monotonic clock. */
+    static long now() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
@@ -104,12 +120,13 @@ public final class Gossip {
      */
     public void aim(List<TrackerAddress> trackers, Set<String> groups, List<HostPort> members) {
         var next = new SearchTargets(List.copyOf(trackers), Set.copyOf(groups));
+        boolean hasOtherPeers = !peers.equals(members);
         peers = List.copyOf(members);
         if (!next.equals(aim)) {
             aim = next;
             searches.forEach(this::aim);
         }
-        changed();
+        schedule(hasOtherPeers ? GossipScheduler::search : GossipScheduler::wakeUp);
     }
 
     private void aim(TrackerDiscovery search) {
@@ -132,20 +149,38 @@ public final class Gossip {
             searches.add(search);
             now = active;
             if (now == null) {
-                now = new ActiveState(network, new PeerCache(network), new GossipScheduler(this, network));
+                now = new ActiveState(
+                        network, new PeerCache(network), new GridContacts(), new GossipScheduler(this, network));
                 active = now;
+                now.contacts.subscribe(search, this::changed);
             }
         }
         aim(search);
         search.learn(now.peerCache.trackers(), true);
-        now.rounds.triggerRound();
+        now.rounds.search();
+    }
+
+    /** Tells a search of the trackers that the contacts name, from now on. A search that only registers is not told. */
+    void learnTrackers(TrackerDiscovery search) {
+        if (searches.contains(search) && learners.add(search)) {
+            changed();
+        }
     }
 
     /** Unregisters a search that has ended. The last search closes the gossip port. */
     synchronized void detach(TrackerDiscovery search) {
         ActiveState last = active;
-        if (searches.remove(search) && searches.isEmpty() && last != null) {
+        boolean wasFirst = searches.indexOf(search) == 0;
+        searches.remove(search);
+        learners.remove(search);
+        if (last == null || !wasFirst) {
+            return;
+        }
+        if (!searches.isEmpty()) {
+            last.contacts.subscribe(searches.get(0), this::changed);
+        } else {
             active = null;
+            last.contacts.close();
             last.rounds.close();
             GossipServer open = door;
             door = null;
@@ -158,11 +193,15 @@ public final class Gossip {
         }
     }
 
-    /** Triggers a gossip round because a tracker was found or lost, or a local member has joined. */
+    /** Signals that a tracker was found or lost, or has sent other contacts. */
     void changed() {
+        schedule(GossipScheduler::wakeUp);
+    }
+
+    private void schedule(Consumer<GossipScheduler> action) {
         ActiveState now = active;
         if (now != null) {
-            now.rounds.triggerRound();
+            action.accept(now.rounds);
         }
     }
 
@@ -256,10 +295,13 @@ public final class Gossip {
                 .toList();
     }
 
-    /** Processes a member's reply to a gossip request. */
-    void answered(GossipEndpoint other, GossipServer.Message reply) {
+    /** Exchanges messages with another process, and returns its reply, which includes the result of the query. */
+    GossipMessage exchange(GossipEndpoint other, Identity identity, @Nullable MemberQuery query) throws IOException {
+        GossipMessage reply = GossipServer.call(other, identity, () -> message(null, query));
         informant = other.place();
+        forwarding.replied(other, reply, known.size());
         told(reply);
+        return reply;
     }
 
     /**
@@ -269,17 +311,17 @@ public final class Gossip {
      */
     void joined(FoundMember member, Runnable told) {
         if (isOn) {
-            known.add(member);
+            replaced(member);
             unannounced.put(member.info().id(), told);
-            changed();
+            schedule(GossipScheduler::search);
             searches.forEach(TrackerDiscovery::membersChanged);
         }
     }
 
     /** Updates the description of a member of this process. */
     void replaced(FoundMember member) {
-        if (isOn) {
-            known.add(member);
+        if (isOn && known.add(member)) {
+            schedule(rounds -> rounds.spread(GossipPlan.WIDE));
         }
     }
 
@@ -308,56 +350,134 @@ public final class Gossip {
         return isAlone && now() - lastExchangeMillis < GridMember.LEASE_MILLIS;
     }
 
+    /** Returns whether this process has just lost its trackers, and waits for them before it contacts other members. */
+    public boolean isPostponed() {
+        ActiveState now = active;
+        return now != null && now.rounds.isPostponed();
+    }
+
     /** Returns whether to warn that no tracker answers by multicast. A node does not need a tracker. */
     boolean missesTrackers() {
         return aim == null && !replacesTrackers();
     }
 
     /**
-     * Adds the members that cannot reach a tracker to the trackers' result. If no tracker has answered, returns the
-     * members known from gossip instead.
+     * Adds the members that cannot reach a tracker to the trackers' answer to a query. If no tracker has answered,
+     * answers the query from gossip instead.
      */
-    TrackerClient.MemberList complete(TrackerClient.MemberList look, Collection<TrackerAddress> learned) {
+    TrackerClient.MemberList complete(TrackerDiscovery search, MemberQuery query, TrackerClient.MemberList look) {
         ActiveState now = active;
         if (now == null) {
             return look;
         } else if (look.answers() == 0) {
-            return new TrackerClient.MemberList(
-                    members()
-                            .filter(member -> !member.info().kind().equals(MemberInfo.TRACKER))
-                            .sorted(Registrations.ORDER)
-                            .toList(),
-                    replacesTrackers() ? 1 : 0,
-                    false);
+            if (search.getRegistrars().length > 0) { // the trackers are silent, but not yet known to be lost
+                fallBackToContacts();
+            }
+            if (replacesTrackers() && known.isLarge(now())) {
+                forwarding
+                        .take(query, select(query), now())
+                        .ifPresent(other -> search.call(() -> exchange(other, now.network.identity(), query)));
+            }
+            return new TrackerClient.MemberList(select(query), replacesTrackers() ? 1 : 0, false);
         }
-        listedMillis = now();
-        if (look.answers() >= maxAnswers) { // a missing tracker is no evidence about which grid it belongs to
+        boolean showsAllGrids = query.equals(MemberQuery.STANDALONE_SPACES) || query.equals(MemberQuery.ALL);
+        if (showsAllGrids && look.answers() >= maxAnswers) { // a missing tracker is no evidence about its grid
             maxAnswers = look.answers();
             isBetweenGrids = look.isSplit() && !now.network.identity().isMember();
         }
-        known.replaceListed(look.members(), listedMillis);
-        now.peerCache.store(endpointsToCache(), learned);
-        return new TrackerClient.MemberList(
-                Stream.concat(look.members().stream(), known.firstHand(listedMillis).stream())
-                        .sorted(Registrations.ORDER)
-                        .toList(),
-                look.answers(),
-                look.isSplit());
+        known.replaceListed(query, look.members(), now());
+        search.learnFrom(look.members(), true);
+        cache(now, search.learned());
+        Map<UUID, FoundMember> all = new HashMap<>();
+        Stream.concat(known.firstHand(now()).stream(), look.members().stream())
+                .forEach(member -> all.put(member.info().id(), member));
+        return new TrackerClient.MemberList(query.select(all.values()), look.answers(), look.isSplit());
     }
 
-    /** Returns all members that were seen within the last 30 seconds. */
+    /**
+     * Answers a query without asking anyone: from gossip or, while a tracker answers, from the members that have
+     * contacted this process because they cannot reach one.
+     */
+    List<FoundMember> unlisted(MemberQuery query) {
+        return searchWithTracker().isPresent() ? query.select(known.firstHand(now())) : select(query);
+    }
+
+    private List<FoundMember> select(MemberQuery query) {
+        return query.select(members()
+                .filter(member -> !member.info().kind().equals(MemberInfo.TRACKER))
+                .toList());
+    }
+
+    /**
+     * Answers a query from the trackers or from gossip, and may block for some seconds. The result is empty while no
+     * search is active.
+     */
+    public List<FoundMember> members(MemberQuery query) {
+        try {
+            return searches.stream()
+                    .findFirst()
+                    .map(search -> search.queryMembers(query, TrackerClient.TIMEOUT_NANOS)
+                            .members())
+                    .orElse(List.of());
+        } catch (RejectedExecutionException e) {
+            return List.of(); // the search was closed in the meantime
+        }
+    }
+
+    /**
+     * Returns the members that this process has recently seen, without asking anyone. While a tracker answers, these
+     * are only the members that the process has looked up.
+     */
     public Stream<FoundMember> members() {
         return known.sightings(now()).stream().map(MemberSighting::member);
     }
 
+    /** Learns trackers from the contacts, and caches their endpoints. May block for some seconds. */
+    void refreshContacts() {
+        ActiveState now = active;
+        TrackerDiscovery search = searchWithTracker().orElse(null);
+        if (now == null || search == null) {
+            return;
+        }
+        now.contacts.poll(search, now());
+        if (search.getRegistrars().length > 1 && !now.network.identity().isMember()) {
+            search.queryMembers(MemberQuery.STANDALONE_SPACES, TrackerClient.TIMEOUT_NANOS); // compares the grids
+        }
+        List<FoundMember> records = now.contacts.records();
+        learners.forEach(each -> each.learnFrom(records, true));
+        cache(now, search.learned());
+    }
+
+    private Optional<TrackerDiscovery> searchWithTracker() {
+        return searches.stream()
+                .filter(search -> search.getRegistrars().length > 0)
+                .findFirst();
+    }
+
+    /** Adds the contacts to the known members because no tracker answers, and returns whether the grid has more. */
+    boolean fallBackToContacts() {
+        ActiveState now = active;
+        if (now == null) {
+            return false;
+        }
+        List<FoundMember> contacts = now.contacts.members();
+        known.assume(contacts, now());
+        return GridContacts.areSample(contacts);
+    }
+
     /**
-     * Returns the sightings to send to other members. A process that serves two grids sends only its own members, so
-     * that the grids stay separate.
+     * Returns the next message to send. A process that serves two grids sends only its own members, so that the grids
+     * stay separate.
+     *
+     * @param answered the query of the other process, if there is one
+     * @param asked the query of this process, if there is one
      */
-    List<MemberSighting> sightings() {
-        return known.sightings(now()).stream()
-                .filter(sighting -> sighting.isOwn() || !isBetweenGrids)
-                .toList();
+    private GossipMessage message(@Nullable MemberQuery answered, @Nullable MemberQuery asked) {
+        List<MemberSighting> sample = known.sample(answered, now());
+        return isBetweenGrids
+                ? new GossipMessage(
+                        null, sample.stream().filter(MemberSighting::isOwn).toList(), 0, asked)
+                : new GossipMessage(null, sample, known.size(), asked);
     }
 
     /** Returns whether processes of this user have cached the addresses of members of the given network. */
@@ -366,36 +486,33 @@ public final class Gossip {
     }
 
     /**
-     * Returns the endpoints to cache, in a stable order. Hosts come first, because they accept incoming connections.
+     * Returns the endpoints of the contacts and the known members, in a stable order. Hosts come first, because they
+     * accept incoming connections.
      */
-    private List<GossipEndpoint> endpointsToCache() {
-        return members()
-                .map(FoundMember::info)
+    private Stream<GossipEndpoint> knownEndpoints(ActiveState now) {
+        Stream<FoundMember> all = isAlone ? members() : Stream.concat(now.contacts.members().stream(), members());
+        return all.map(FoundMember::info)
                 .sorted(Comparator.comparing((MemberInfo info) -> !info.kind().equals(MemberInfo.SPACE))
-                        .thenComparing(MemberInfo::id))
+                        .thenComparingLong(info -> info.id().getLeastSignificantBits() ^ salt))
                 .flatMap(info -> GossipEndpoint.of(info).stream())
-                .distinct()
-                .toList();
+                .distinct();
+    }
+
+    private void cache(ActiveState now, List<TrackerAddress> learned) {
+        now.peerCache.store(knownEndpoints(now).limit(PeerCache.MAX_LINES).toList(), learned);
     }
 
     /** Returns the specified, the known and the cached endpoints, excluding that of this process. */
-    List<GossipEndpoint> endpoints() {
+    GossipPlan.Targets targets() {
         ActiveState now = active;
-        return others(Stream.of(
-                        peers.stream()
-                                .map(place -> new GossipEndpoint(place, ""))
-                                .toList(),
-                        endpointsToCache(),
-                        now == null ? List.<GossipEndpoint>of() : now.peerCache.endpoints())
-                .flatMap(List::stream));
-    }
-
-    /** Returns the endpoints of the known spaces, excluding that of this process. */
-    List<GossipEndpoint> hostEndpoints() {
-        return others(members()
+        Stream<GossipEndpoint> all = Stream.concat(
+                peers.stream().map(place -> new GossipEndpoint(place, "")),
+                now == null ? Stream.empty() : Stream.concat(knownEndpoints(now), now.peerCache.endpoints().stream()));
+        Stream<GossipEndpoint> hosts = members()
                 .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.SPACE))
-                .flatMap(info -> GossipEndpoint.of(info).stream()));
+                .filter(MemberQuery.SPACES::matches)
+                .flatMap(info -> GossipEndpoint.of(info).stream());
+        return new GossipPlan.Targets(others(all), others(hosts), replacesTrackers(), known.isLarge(now()));
     }
 
     private List<GossipEndpoint> others(Stream<GossipEndpoint> endpoints) {
@@ -405,18 +522,20 @@ public final class Gossip {
     }
 
     /** Merges the sightings that another process has sent in an exchange. */
-    private void told(GossipServer.Message message) {
-        boolean isNews = known.merge(message, now());
+    private void told(GossipMessage message) {
+        MembershipTable.News news = known.merge(message, now());
         boolean replacedTrackers = replacesTrackers();
         lastExchangeMillis = now();
+        List<FoundMember> members =
+                message.sightings().stream().map(MemberSighting::member).toList();
+        searches.forEach(search -> search.learnFrom(members, false));
         ActiveState now = active;
-        if (now != null && (isNews || !replacedTrackers)) {
-            now.peerCache.store(endpointsToCache(), List.of());
-            List<FoundMember> members = members().toList();
-            for (TrackerDiscovery search : searches) {
-                search.learnFrom(members, false);
-                search.membersChanged();
+        if (now != null && (news != MembershipTable.News.NONE || !replacedTrackers || !isAlone)) {
+            if (news == MembershipTable.News.DEMAND && isAlone) {
+                now.rounds.spread(GossipPlan.RELAYED);
             }
+            cache(now, List.of());
+            searches.forEach(TrackerDiscovery::membersChanged);
         }
         if (isAlone) {
             unannounced.values().forEach(Runnable::run);
@@ -424,15 +543,26 @@ public final class Gossip {
         }
     }
 
-    /**
-     * Answers a gossip request. Refreshes the member list from this process's trackers first, because the caller cannot
-     * reach any.
-     */
-    private List<MemberSighting> answer(GossipServer.Message request) {
-        if (now() - listedMillis > FRESH_MILLIS) {
-            searches.stream().findFirst().ifPresent(search -> search.queryMembers(TrackerClient.TIMEOUT_NANOS));
-        }
+    /** Answers a gossip request. Asks this process's trackers first, because the caller cannot reach any. */
+    private GossipMessage answer(GossipMessage request) {
+        searchWithTracker().ifPresent(search -> lookUpFor(request, search));
         told(request);
-        return sightings();
+        return message(request.query(), null);
+    }
+
+    private void lookUpFor(GossipMessage request, TrackerDiscovery search) {
+        List<MemberQuery> queries = new ArrayList<>();
+        if (now() - sampledMillis > FRESH_MILLIS) {
+            TrackerClient.MemberList sample = search.queryMembers(RELAYED_SAMPLE, TrackerClient.TIMEOUT_NANOS);
+            if (sample.answers() == 0) {
+                return;
+            } else if (RELAYED_SAMPLE.isPartial(sample.members())) {
+                queries.add(MemberQuery.SPACES_WITH_DEMAND.sample(MembershipTable.SAMPLE_SIZE));
+                queries.add(MemberQuery.STANDALONE_SPACES.sample(GridContacts.MAX_OF_A_KIND));
+            }
+            sampledMillis = now();
+        }
+        Optional.ofNullable(request.query()).ifPresent(queries::add);
+        queries.forEach(query -> search.queryMembers(query, TrackerClient.TIMEOUT_NANOS));
     }
 }

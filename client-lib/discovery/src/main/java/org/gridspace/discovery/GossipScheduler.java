@@ -3,118 +3,146 @@ package org.gridspace.discovery;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.common.Backoff;
-import org.gridspace.common.DaemonThreads;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.gridspace.discovery.Gossip.TrackerAvailability;
 
 /**
- * Periodically exchanges membership lists with other members ({@link Gossip}) while no tracker answers. Each round
- * contacts one member of any kind and one host, because hosts hear from many members. The first rounds contact many
- * members. Uses one thread that sleeps while a tracker is available, and one thread per exchange. Thread-safe.
+ * Runs the exchanges that a {@link GossipPlan} calls for while no tracker answers, and keeps the contacts of
+ * {@link Gossip} up to date while one does. Has threads only while there is something to do. Thread-safe.
  */
 final class GossipScheduler implements AutoCloseable {
     private static final Logger LOG = System.getLogger(GossipScheduler.class.getName());
-    private static final Backoff PAUSE_MILLIS = new Backoff(1_000, 4_000);
     private static final long UNDECIDED_MILLIS = 200;
 
     private final Gossip gossip;
     private final GridNetwork network;
-    private final Semaphore wakeUps = new Semaphore(0);
-    private final ExecutorService calls = Executors.newCachedThreadPool(DaemonThreads.numbered("gridspace-gossip"));
+    private final GossipPlan plan = new GossipPlan(new Random(), Gossip.now());
+    private final ExecutorService threads = TrackerClient.onDemandThreads("gridspace-gossip");
     private final Set<GossipEndpoint> calling = ConcurrentHashMap.newKeySet();
-    private final Set<GossipEndpoint> failing = ConcurrentHashMap.newKeySet();
-    private volatile long pauseMillis;
+    private final AtomicBoolean isWoken = new AtomicBoolean();
+    private final AtomicBoolean isRefreshQueued = new AtomicBoolean();
+    private final Object refreshLock = new Object();
+    private TrackerAvailability availability = TrackerAvailability.UNDECIDED; // guarded by this, as is the next field
+    private CompletableFuture<?> timer = CompletableFuture.completedFuture(null);
 
     GossipScheduler(Gossip gossip, GridNetwork network) {
         this.gossip = gossip;
         this.network = network;
-        calls.execute(this::run);
     }
 
-    /** Signals a change. If no tracker answers, a round with many members starts immediately. */
-    void triggerRound() {
-        pauseMillis = 0;
-        wakeUps.release();
+    /** Contacts many members at once if no tracker answers. */
+    void search() {
+        plan.search(Gossip.now());
+        wakeUp();
     }
 
-    private void run() {
-        try {
-            while (true) {
-                long waitMillis = switch (gossip.trackerAvailability()) {
-                    case LISTED -> Long.MAX_VALUE;
-                    case UNDECIDED -> UNDECIDED_MILLIS;
-                    case ALONE -> round();
-                };
-                if (wakeUps.tryAcquire(waitMillis, TimeUnit.MILLISECONDS)) {
-                    wakeUps.drainPermits();
-                }
+    /** Contacts the given number of members at once if no tracker answers. */
+    void spread(int calls) {
+        plan.spread(calls);
+        wakeUp();
+    }
+
+    /** Returns whether this process has lost its trackers, and still waits before it contacts other members. */
+    boolean isPostponed() {
+        return plan.isPostponed();
+    }
+
+    /** Signals that the trackers or the contacts have changed. */
+    void wakeUp() {
+        if (isWoken.compareAndSet(false, true)) {
+            execute(this::run);
+        }
+    }
+
+    private synchronized void run() {
+        isWoken.set(false);
+        TrackerAvailability before = availability;
+        availability = gossip.trackerAvailability();
+        if (before == TrackerAvailability.LISTED && availability != TrackerAvailability.LISTED) {
+            beginWithoutTrackers();
+        }
+        long waitMillis = switch (availability) {
+            case LISTED -> refreshContacts();
+            case UNDECIDED -> UNDECIDED_MILLIS;
+            case ALONE -> callDueMembers();
+        };
+        timer.cancel(false);
+        if (!threads.isShutdown()) {
+            timer = new CompletableFuture<Void>().completeOnTimeout(null, waitMillis, TimeUnit.MILLISECONDS);
+            timer.thenRun(this::wakeUp);
+        }
+    }
+
+    /** Leaves a large grid quiet while its tracker restarts, unless tasks wait for workers in a space of this process. */
+    private void beginWithoutTrackers() {
+        boolean isLarge = gossip.fallBackToContacts();
+        boolean hasWaitingTasks = gossip.ownMembers().stream()
+                .flatMap(member -> SpaceDemand.of(member).stream())
+                .anyMatch(demand -> demand.waiting() > 0);
+        plan.postpone(isLarge && !hasWaitingTasks, Gossip.now());
+        plan.spread(hasWaitingTasks ? GossipPlan.WIDE : 0);
+    }
+
+    private long refreshContacts() {
+        if (isRefreshQueued.compareAndSet(false, true)) {
+            execute(this::refresh);
+        }
+        return GridContacts.REFRESH_MILLIS;
+    }
+
+    private void refresh() {
+        synchronized (refreshLock) {
+            isRefreshQueued.set(false);
+            try {
+                gossip.refreshContacts();
+            } catch (RejectedExecutionException e) {
+                LOG.log(Level.TRACE, "The contacts were not refreshed, because a search was closed", e);
             }
-        } catch (InterruptedException | RejectedExecutionException e) {
-            LOG.log(Level.TRACE, "Gossip with other members has stopped, because discovery was closed", e);
         }
     }
 
-    /** Runs one round and returns the milliseconds until the next one. */
-    private long round() {
-        long before = pauseMillis;
-        pauseMillis = PAUSE_MILLIS.after(before);
-        List<GossipEndpoint> all = gossip.endpoints();
-        failing.retainAll(all);
-        if (before == 0 || !gossip.replacesTrackers()) {
-            all.stream().limit(PeerCache.MAX_LINES).forEach(this::call);
-        } else {
-            List<GossipEndpoint> hosts = gossip.hostEndpoints().stream()
-                    .filter(door -> !failing.contains(door))
-                    .toList();
-            callOne(
-                    hosts.isEmpty()
-                            ? all.stream()
-                                    .filter(door -> !failing.contains(door))
-                                    .toList()
-                            : hosts);
-            callOne(all);
+    private long callDueMembers() {
+        for (GossipEndpoint endpoint : plan.takeDue(gossip.targets(), Gossip.now())) {
+            if (calling.add(endpoint)) {
+                execute(() -> exchange(endpoint));
+            }
         }
-        return pauseMillis;
+        return plan.millisUntilDue(Gossip.now());
     }
 
-    private void callOne(List<GossipEndpoint> doors) {
-        if (!doors.isEmpty()) {
-            call(doors.get(ThreadLocalRandom.current().nextInt(doors.size())));
-        }
-    }
-
-    private void call(GossipEndpoint door) {
-        if (calling.add(door)) {
-            calls.execute(() -> exchange(door));
-        }
-    }
-
-    private void exchange(GossipEndpoint door) {
+    private void exchange(GossipEndpoint endpoint) {
+        boolean hasAnswered = false;
         try {
-            if (door.gridTag().isEmpty() || TrackerHints.mayCall(door.place().host(), network)) {
-                gossip.answered(door, GossipServer.call(door, network.identity(), gossip::sightings));
-                failing.remove(door);
-            } else {
-                failing.add(door);
+            if (endpoint.gridTag().isEmpty()
+                    || TrackerHints.mayCall(endpoint.place().host(), network)) {
+                gossip.exchange(endpoint, network.identity(), null);
+                hasAnswered = true;
             }
         } catch (IOException | RuntimeException e) {
-            failing.add(door);
-            LOG.log(Level.DEBUG, "Gossip exchange with " + door.place() + " failed: " + e);
+            LOG.log(Level.DEBUG, "Gossip exchange with " + endpoint.place() + " failed: " + e);
         } finally {
-            calling.remove(door);
+            plan.ended(endpoint, hasAnswered);
+            calling.remove(endpoint);
+        }
+    }
+
+    private void execute(Runnable task) {
+        try {
+            threads.execute(task);
+        } catch (RejectedExecutionException e) {
+            LOG.log(Level.TRACE, "Gossip with other members has stopped, because discovery was closed", e);
         }
     }
 
     @Override
     public void close() {
-        calls.shutdownNow();
+        threads.shutdownNow();
     }
 }

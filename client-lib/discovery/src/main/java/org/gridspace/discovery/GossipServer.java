@@ -11,14 +11,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.TokenBucket;
 import org.gridspace.keys.GridSockets;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
@@ -27,10 +27,9 @@ import org.gridspace.keys.MemberSocket;
 import org.gridspace.keys.ServicePort;
 import org.gridspace.keys.Sockets;
 import org.gridspace.vocabulary.HostPort;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts gossip exchanges, in which two processes send each other their lists of known members. {@link #call}
+ * Accepts gossip exchanges, in which two processes send each other some of the members that they know. {@link #call}
  * implements the client side. In a secured grid, only members can connect. Thread-safe; uses one accepting thread and
  * one thread per connection.
  */
@@ -40,6 +39,9 @@ final class GossipServer implements AutoCloseable {
      */
     static final int DEFAULT_PORT = ServicePort.GOSSIP.number();
 
+    /** The rate at which exchanges are accepted, after a burst. Further callers turn to other members. */
+    static final int EXCHANGES_PER_SECOND = 16;
+
     private static final Logger LOG = System.getLogger(GossipServer.class.getName());
     private static final int MAGIC = 0x47534731;
     private static final int MAX_CONNECTIONS = 64;
@@ -48,20 +50,13 @@ final class GossipServer implements AutoCloseable {
 
     private final ServerSocket listening;
     private final GossipEndpoint endpoint;
-    private final Function<Message, List<MemberSighting>> answer;
+    private final UnaryOperator<GossipMessage> answer;
+    private final TokenBucket budget = new TokenBucket(EXCHANGES_PER_SECOND, MAX_CONNECTIONS, System.nanoTime());
     private final Semaphore callers = new Semaphore(MAX_CONNECTIONS);
     private final ThreadFactory threads = DaemonThreads.numbered("gridspace-peers");
 
-    /**
-     * The members that another process has reported.
-     *
-     * @param sender the authenticated member that sent the message; null in a grid without credentials
-     */
-    record Message(@Nullable Member sender, List<MemberSighting> sightings) {}
-
     /** Starts listening on the local address of the network. */
-    GossipServer(GridNetwork network, String gridTag, Function<Message, List<MemberSighting>> answer)
-            throws IOException {
+    GossipServer(GridNetwork network, String gridTag, UnaryOperator<GossipMessage> answer) throws IOException {
         this.listening = listen(network);
         this.endpoint = new GossipEndpoint(new HostPort(network.advertisedHost(), listening.getLocalPort()), gridTag);
         this.answer = answer;
@@ -81,7 +76,7 @@ final class GossipServer implements AutoCloseable {
     }
 
     private void receive(Socket socket) {
-        if (callers.tryAcquire()) {
+        if (budget.tryTake(1, System.nanoTime()) && callers.tryAcquire()) {
             threads.newThread(() -> serve(socket)).start();
         } else {
             Sockets.closeQuietly(socket);
@@ -94,7 +89,10 @@ final class GossipServer implements AutoCloseable {
             DataInputStream in = input(socket);
             String gridTag = in.readUTF();
             if (gridTag.isEmpty() || gridTag.equals(endpoint.gridTag()) || socket instanceof MemberSocket) {
-                send(socket, endpoint.gridTag(), answer.apply(read(socket, in)));
+                GossipMessage reply = answer.apply(read(socket, in));
+                // The answer to a query counts as several exchanges if it is long.
+                budget.take(Math.max(0, reply.sightings().size() / MembershipTable.SAMPLE_SIZE - 1), System.nanoTime());
+                send(socket, endpoint.gridTag(), reply);
             }
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.DEBUG, "An incoming gossip exchange failed", e);
@@ -103,8 +101,8 @@ final class GossipServer implements AutoCloseable {
         }
     }
 
-    /** Sends the known members to an endpoint and returns the members that it replies with. */
-    static Message call(GossipEndpoint endpoint, Identity identity, Supplier<List<MemberSighting>> known)
+    /** Sends a message to an endpoint and returns the reply. */
+    static GossipMessage call(GossipEndpoint endpoint, Identity identity, Supplier<GossipMessage> request)
             throws IOException {
         try (Socket socket = GridSockets.toAnyMember(identity).createSocket()) {
             closeAfterTimeout(socket);
@@ -112,22 +110,22 @@ final class GossipServer implements AutoCloseable {
                     new InetSocketAddress(
                             endpoint.place().host(), endpoint.place().port()),
                     CONNECT_MILLIS);
-            send(socket, endpoint.gridTag(), known.get());
+            send(socket, endpoint.gridTag(), request.get());
             DataInputStream in = input(socket);
             in.readUTF();
             return read(socket, in);
         }
     }
 
-    private static Message read(Socket socket, DataInputStream in) throws IOException {
-        return new Message(Member.behind(socket.getInetAddress()), MemberSighting.read(in));
+    private static GossipMessage read(Socket socket, DataInputStream in) throws IOException {
+        return GossipMessage.read(Member.behind(socket.getInetAddress()), in);
     }
 
-    private static void send(Socket socket, String gridTag, List<MemberSighting> known) throws IOException {
+    private static void send(Socket socket, String gridTag, GossipMessage message) throws IOException {
         var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
         out.writeInt(MAGIC);
         out.writeUTF(gridTag);
-        MemberSighting.write(known, out);
+        message.write(out);
         out.flush();
     }
 

@@ -3,14 +3,15 @@ package org.gridspace.discovery;
 import java.io.IOException;
 import java.rmi.server.ExportException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gridspace.keys.Identity;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class GridDiscovery implements AutoCloseable {
     private static final Duration ALIVE = Duration.ofMillis(500);
     private static final long AWAIT_POLL_MILLIS = 250;
+    private static final int FIRST_SPACES = 8;
     private static final Comparator<FoundSpace> BY_NAME = Comparator.comparing(
                     (FoundSpace space) -> space.address().name())
             .thenComparing(space -> space.address().spaceId());
@@ -35,14 +37,18 @@ public final class GridDiscovery implements AutoCloseable {
     private final GridNetwork network;
     private final TrackerDiscovery search;
 
-    /** The spaces of the last query, by ID. A space that the trackers no longer list is kept while it answers. */
-    private final Map<UUID, FoundSpace> seen = new HashMap<>();
+    /** The spaces of earlier queries, by ID. A space that the trackers no longer list is kept while it answers. */
+    private final Map<UUID, FoundMember> seen = new ConcurrentHashMap<>();
+
+    /** The copy of the trackers' lists, if this discovery keeps one. */
+    private volatile @Nullable Subscription followed;
 
     private @Nullable SpaceWatcher watch;
 
     private GridDiscovery(GridNetwork network) {
         this.network = network;
         search = new TrackerDiscovery(network);
+        network.gossip().learnTrackers(search);
     }
 
     /** Starts searching for the trackers of the given network and returns immediately. */
@@ -65,26 +71,35 @@ public final class GridDiscovery implements AutoCloseable {
      * before and is now missing, because a tracker was restarted or is gone, is included as long as it answers.
      */
     public List<FoundSpace> spaces() {
-        return spaces(members());
+        return spaces(MemberQuery.SPACES);
     }
 
-    private List<FoundSpace> spaces(List<FoundMember> members) {
-        Map<UUID, FoundSpace> now = new LinkedHashMap<>();
-        spacesAmong(members).forEach(space -> now.put(space.address().spaceId(), space));
-        Map<UUID, FoundSpace> before;
-        synchronized (seen) {
-            before = new HashMap<>(seen);
+    /** Like {@link #spaces()}, but returns only the spaces that a query selects. */
+    public List<FoundSpace> spaces(MemberQuery query) {
+        return spaces(query, members(query));
+    }
+
+    private List<FoundSpace> spaces(MemberQuery query, List<FoundMember> listed) {
+        Map<UUID, FoundMember> missing = new HashMap<>(query.isPartial(listed) ? Map.of() : seen);
+        missing.values().removeIf(space -> !query.matches(space.info()));
+        List<FoundMember> now = new ArrayList<>(listed);
+        listed.forEach(space -> missing.remove(space.info().id()));
+        if (!missing.isEmpty() && (query.name() != null || !query.conditions().isEmpty())) {
+            for (FoundMember changed : members(MemberQuery.SPACES.withIds(missing.keySet()))) {
+                missing.remove(changed.info().id()); // still listed, but with another name or other attributes
+                seen.remove(changed.info().id());
+                now.addAll(query.select(List.of(changed)));
+            }
         }
-        before.forEach((id, space) -> {
-            if (!now.containsKey(id) && space.isAlive(ALIVE)) {
-                now.put(id, space);
+        missing.forEach((id, space) -> {
+            if (spacesAmong(List.of(space)).stream().anyMatch(found -> found.isAlive(ALIVE))) {
+                now.add(space);
+            } else {
+                seen.remove(id, space);
             }
         });
-        synchronized (seen) {
-            seen.clear();
-            seen.putAll(now);
-        }
-        return now.values().stream().sorted(BY_NAME).toList();
+        MemberQuery.SPACES.select(now).forEach(space -> seen.put(space.info().id(), space));
+        return spacesAmong(now);
     }
 
     /** Returns the spaces among the given members, ordered by name. */
@@ -101,7 +116,35 @@ public final class GridDiscovery implements AutoCloseable {
      * have died.
      */
     public List<FoundMember> members() {
-        return search.queryMembers(TrackerClient.TIMEOUT_NANOS).members();
+        return members(MemberQuery.ALL);
+    }
+
+    /** Like {@link #members()}, but returns only the members that a query selects. */
+    public List<FoundMember> members(MemberQuery query) {
+        return query(query, TrackerClient.TIMEOUT_NANOS).members();
+    }
+
+    /**
+     * Subscribes to all changes of members, and answers later queries from the resulting copy. Call this method if the
+     * process reads the whole list again and again.
+     */
+    public synchronized void followChanges() {
+        if (followed == null) {
+            followed = search.subscribe(MemberQuery.TOPIC, MemberQuery.ALL.parameters(), (updated, removed) -> {});
+        }
+    }
+
+    private TrackerClient.MemberList query(MemberQuery query, long firstNanos) {
+        Subscription copy = followed;
+        if (copy == null || !copy.isLive() || !search.plainRegistrars().isEmpty()) {
+            return search.queryMembers(query, firstNanos);
+        }
+        // An empty query detects a silent tracker long before its connection times out.
+        int answers = search.queryTrackers(MemberQuery.ALL.withIds(List.of()), firstNanos)
+                .answers();
+        List<FoundMember> listed = answers == 0 ? List.of() : query.select(copy.members());
+        return search.gossip()
+                .complete(search, query, new TrackerClient.MemberList(listed, Math.min(1, answers), false));
     }
 
     /**
@@ -111,9 +154,14 @@ public final class GridDiscovery implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted while waiting
      */
     public Optional<List<FoundMember>> awaitMembers(WaitLimit limit) throws InterruptedException {
+        return awaitMembers(MemberQuery.ALL, limit);
+    }
+
+    /** Like {@link #awaitMembers(WaitLimit)}, but returns only the members that a query selects. */
+    Optional<List<FoundMember>> awaitMembers(MemberQuery query, WaitLimit limit) throws InterruptedException {
         long start = System.nanoTime();
         while (true) {
-            TrackerClient.MemberList look = search.queryMembers(left(limit.longest(), start));
+            TrackerClient.MemberList look = query(query, left(limit.longest(), start));
             if (look.answers() > 0) {
                 return Optional.of(look.members());
             }
@@ -149,20 +197,21 @@ public final class GridDiscovery implements AutoCloseable {
         long start = System.nanoTime();
         long since = start;
         Duration timeLimit = limit.longest();
+        MemberQuery query = name == null ? MemberQuery.SPACES.first(FIRST_SPACES) : MemberQuery.SPACES.named(name);
         while (true) {
             long left = left(limit.longest(), start);
-            TrackerClient.MemberList look = search.queryMembers(Math.max(left, TrackerClient.TIMEOUT_NANOS));
-            boolean isListed = false;
-            for (FoundSpace space : spaces(look.members())) {
-                if (name == null || name.equals(space.address().name())) {
-                    if (space.isAlive(ALIVE)) {
-                        return Optional.of(space);
-                    }
-                    isListed = true;
-                }
+            TrackerClient.MemberList look = query(query, Math.max(left, TrackerClient.TIMEOUT_NANOS));
+            List<FoundSpace> listed = spaces(query, look.members());
+            Optional<FoundSpace> alive =
+                    listed.stream().filter(space -> space.isAlive(ALIVE)).findFirst();
+            if (alive.isPresent()) {
+                return alive;
+            } else if (query.isPartial(look.members())) {
+                query = MemberQuery.SPACES;
+                continue;
             }
             if (look.answers() > 0) {
-                Duration now = isListed ? limit.silent() : limit.absent();
+                Duration now = listed.isEmpty() ? limit.absent() : limit.silent();
                 since = now.equals(timeLimit) ? since : System.nanoTime();
                 timeLimit = now;
             }

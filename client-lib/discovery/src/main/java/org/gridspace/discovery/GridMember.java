@@ -196,10 +196,18 @@ public final class GridMember implements AutoCloseable {
      * registered.
      */
     public CompletableFuture<List<FoundMember>> neighbours() {
+        return neighbours(List.of(MemberQuery.ALL));
+    }
+
+    /** Like {@link #neighbours()}, but returns only the results of the given queries, one after the other. */
+    public CompletableFuture<List<FoundMember>> neighbours(List<MemberQuery> queries) {
+        search.gossip().learnTrackers(search);
         var found = new CompletableFuture<List<FoundMember>>();
         DaemonThreads.start("gridspace-neighbours", () -> {
             try {
-                found.complete(search.queryMembers(TrackerClient.TIMEOUT_NANOS).members());
+                found.complete(queries.stream()
+                        .flatMap(query -> search.queryMembers(query, TrackerClient.TIMEOUT_NANOS).members().stream())
+                        .toList());
             } catch (RejectedExecutionException e) {
                 found.complete(List.of()); // the member was closed in the meantime
             }

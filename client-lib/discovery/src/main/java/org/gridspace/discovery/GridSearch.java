@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.gridspace.failure.GridUnavailable;
@@ -112,13 +110,8 @@ public final class GridSearch implements AutoCloseable {
 
     /** Returns the only live space that does not belong to a node, or an empty optional if there is none. */
     private Optional<FoundSpace> defaultSpace() {
-        Set<UUID> ofNodes = discovery.members().stream()
-                .map(FoundMember::info)
-                .filter(info -> info.attributes().containsKey(NodeCard.ATTRIBUTE))
-                .map(MemberInfo::id)
-                .collect(Collectors.toSet());
-        List<FoundSpace> alive = discovery.spaces().stream()
-                .filter(space -> !ofNodes.contains(space.address().spaceId()) && space.isAlive(PROBE))
+        List<FoundSpace> alive = discovery.spaces(MemberQuery.STANDALONE_SPACES).stream()
+                .filter(space -> space.isAlive(PROBE))
                 .toList();
         if (alive.size() > 1) {
             throw new GridUnavailable(
@@ -128,7 +121,7 @@ public final class GridSearch implements AutoCloseable {
     }
 
     private String missing(@Nullable String name) throws InterruptedException {
-        Optional<List<FoundMember>> members = discovery.awaitMembers(WaitLimit.of(SOON));
+        Optional<List<FoundMember>> members = discovery.awaitMembers(MemberQuery.SPACES, WaitLimit.of(SOON));
         if (members.isEmpty()) {
             return noList("spaces");
         }
@@ -169,7 +162,17 @@ public final class GridSearch implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted while waiting
      */
     public List<FoundMember> members() throws InterruptedException {
-        return discovery.awaitMembers(limit).orElseThrow(() -> new GridUnavailable(noList("members")));
+        return members(MemberQuery.ALL);
+    }
+
+    /**
+     * Returns the registered members that a query selects, ordered by kind and name.
+     *
+     * @throws GridUnavailable if no tracker answers in time
+     * @throws InterruptedException if the thread is interrupted while waiting
+     */
+    public List<FoundMember> members(MemberQuery query) throws InterruptedException {
+        return discovery.awaitMembers(query, limit).orElseThrow(() -> new GridUnavailable(noList("members")));
     }
 
     /**
@@ -194,7 +197,7 @@ public final class GridSearch implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted while waiting
      */
     public List<FoundSpace> spaces() throws InterruptedException {
-        return discovery.spacesAmong(members());
+        return discovery.spacesAmong(members(MemberQuery.SPACES));
     }
 
     /**

@@ -25,7 +25,7 @@ public final class LenderRules {
     public static boolean mayAnnounce(Member lender, FoundMember member) {
         return member.info().kind().equals(MemberInfo.WORKER)
                 && ServiceIds.belongsTo(lender, member.info().id())
-                && MemberSighting.isWithinSizeLimit(member);
+                && GossipMessage.isWithinSizeLimit(member);
     }
 
     /**

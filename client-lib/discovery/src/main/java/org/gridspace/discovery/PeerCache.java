@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.disk.PrivateFiles;
@@ -39,10 +40,12 @@ final class PeerCache {
     private static final String TRACKER = "jini://";
     private static final int MAX_FILES = 64;
     private static final int MAX_BYTES = 16_384;
+    private static final long REWRITE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final @Nullable Path folder;
     private final List<String> names;
-    private Set<String> written = Set.of(); // guarded by this
+    private Set<String> written = Set.of(); // guarded by this, as is the next field
+    private long writtenNanos;
 
     PeerCache(GridNetwork network) {
         this.folder = defaultFolder();
@@ -115,16 +118,21 @@ final class PeerCache {
         }
     }
 
-    /** Adds endpoints and trackers at the front of the cache. Writes the file only if one of them is new. */
+    /**
+     * Adds endpoints and trackers at the front of the cache. Writes the file only if one of them is new. New endpoints
+     * change a full cache at most once a minute.
+     */
     synchronized void store(Collection<GossipEndpoint> endpoints, Collection<TrackerAddress> trackers) {
         Set<String> lines = Stream.concat(
                         trackers.stream().limit(MAX_LINES / 4).map(tracker -> TRACKER + tracker),
                         endpoints.stream().map(GossipEndpoint::toString))
                 .limit(MAX_LINES)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        if (written.containsAll(lines)) {
+        boolean isFullAndRecent = written.size() == MAX_LINES && System.nanoTime() - writtenNanos < REWRITE_NANOS;
+        if (lines.stream().allMatch(line -> written.contains(line) || isFullAndRecent && !line.startsWith(TRACKER))) {
             return;
         }
+        writtenNanos = System.nanoTime();
         written = lines;
         files().limit(1).forEach(file -> add(file, lines)); // combined file only: their tracker is unknown
     }

@@ -14,10 +14,12 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import net.jini.core.lookup.ServiceRegistrar;
 import org.gridspace.common.DaemonThreads;
 import org.jspecify.annotations.Nullable;
@@ -29,24 +31,47 @@ final class TrackerClient implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(TrackerClient.class.getName());
 
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(DaemonThreads.numbered("gridspace-tracker-call"));
+    private static final long IDLE_THREAD_SECONDS = 2;
+
+    private final ExecutorService threads = onDemandThreads("gridspace-tracker-call");
 
     /**
      * The merged answers of the trackers.
      *
      * @param members the members, ordered by kind, name and ID
      * @param answers the number of trackers that have answered
-     * @param isSplit whether two of the trackers belong to different grids, judging by the spaces that they list
+     * @param isSplit whether two of the trackers belong to different grids, judging by the spaces in their answers
      */
     record MemberList(List<FoundMember> members, int answers, boolean isSplit) {}
 
-    /** Queries all given trackers for their members. Waits at most {@code firstNanos} for the first answer. */
-    MemberList queryMembers(ServiceRegistrar[] registrars, long firstNanos) {
+    /** Returns a pool that starts threads as needed, and keeps none while the process is idle. */
+    static ExecutorService onDemandThreads(String name) {
+        return new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                IDLE_THREAD_SECONDS,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                DaemonThreads.numbered(name));
+    }
+
+    /**
+     * Sends a query to all given trackers. Waits at most {@code firstNanos} for the first answer.
+     *
+     * @param sessions returns the session with a tracker, or an empty optional if Jini calls must be used
+     */
+    MemberList queryMembers(
+            ServiceRegistrar[] registrars,
+            Function<ServiceRegistrar, Optional<TrackerSession>> sessions,
+            MemberQuery query,
+            long firstNanos) {
         CompletionService<List<FoundMember>> calls = new ExecutorCompletionService<>(threads);
         List<Future<List<FoundMember>>> open = new ArrayList<>();
         for (ServiceRegistrar registrar : registrars) {
-            open.add(calls.submit(() -> Registrations.of(registrar)));
+            Optional<TrackerSession> session = sessions.apply(registrar);
+            open.add(calls.submit(() -> session.isPresent()
+                    ? session.get().query(MemberQuery.TOPIC, query.parameters())
+                    : Registrations.of(registrar, query)));
         }
         Map<UUID, FoundMember> members = new HashMap<>();
         List<Set<UUID>> spaces = new ArrayList<>();
@@ -71,10 +96,8 @@ final class TrackerClient implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         open.forEach(call -> call.cancel(true));
-        List<FoundMember> ordered = new ArrayList<>(members.values());
-        ordered.sort(Registrations.ORDER);
         return new MemberList(
-                ordered,
+                query.select(members.values()),
                 answers,
                 spaces.stream()
                         .anyMatch(

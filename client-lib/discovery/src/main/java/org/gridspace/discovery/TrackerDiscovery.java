@@ -109,12 +109,14 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         return gossip;
     }
 
-    /** Returns the members listed by the trackers or known from gossip. The timeout is for the first answer. */
-    TrackerClient.MemberList queryMembers(long firstNanos) {
-        TrackerClient.MemberList queryMembers =
-                gossip.complete(calls.queryMembers(getRegistrars(), firstNanos), learned());
-        learnFrom(queryMembers.members(), true);
-        return queryMembers;
+    /** Answers a query from the trackers or from gossip. The timeout is for the first answer. */
+    TrackerClient.MemberList queryMembers(MemberQuery query, long firstNanos) {
+        return gossip.complete(this, query, queryTrackers(query, firstNanos));
+    }
+
+    /** Answers a query from the trackers alone. */
+    TrackerClient.MemberList queryTrackers(MemberQuery query, long firstNanos) {
+        return calls.queryMembers(getRegistrars(), this::session, query, firstNanos);
     }
 
     /** Makes a remote call. Returns an empty optional if the call fails or times out. */
@@ -149,7 +151,8 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         return all;
     }
 
-    private synchronized List<TrackerAddress> learned() {
+    /** Returns the answering trackers that other members have reported. */
+    synchronized List<TrackerAddress> learned() {
         return candidates.values().stream()
                 .filter(candidate -> candidate.isLearned() && candidate.answer != null)
                 .map(candidate -> candidate.address)
@@ -202,8 +205,10 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
                 return true;
             }
         }
-        Set<UUID> here = TrackerHints.spaces(gossip.members().toList());
-        return call(() -> TrackerHints.spaces(Registrations.of(answer.registrar())))
+        MemberQuery spaces = MemberQuery.STANDALONE_SPACES;
+        Set<UUID> here = TrackerHints.spaces(
+                queryMembers(spaces, TrackerClient.TIMEOUT_NANOS).members());
+        return call(() -> TrackerHints.spaces(Registrations.of(answer.registrar(), spaces)))
                 .filter(there -> there.isEmpty() || !Collections.disjoint(here, there))
                 .isPresent();
     }

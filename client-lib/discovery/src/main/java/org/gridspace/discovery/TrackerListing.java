@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import net.jini.core.lookup.ServiceRegistrar;
 import net.jini.jeri.BasicObjectEndpoint;
 import net.jini.jeri.tcp.TcpEndpoint;
@@ -26,7 +27,11 @@ public record TrackerListing(
         try (var calls = new TrackerClient()) {
             return trackers.entrySet().stream()
                     .map(each -> {
-                        var reply = calls.queryMembers(new ServiceRegistrar[] {each.getValue()}, timeout.toNanos());
+                        var reply = calls.queryMembers(
+                                new ServiceRegistrar[] {each.getValue()},
+                                registrar -> Optional.empty(),
+                                MemberQuery.ALL,
+                                timeout.toNanos());
                         return new TrackerListing(
                                 each.getKey(),
                                 lookupAddress(each.getKey(), each.getValue()),

@@ -1,18 +1,11 @@
 package org.gridspace.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -32,10 +25,14 @@ class MembershipTableTest {
                 new MemberInfo(MemberInfo.WORKER, name, UUID.randomUUID(), "here:1", attributes), Instant.EPOCH);
     }
 
+    private static MembershipTable table() {
+        return new MembershipTable(new Random(1));
+    }
+
     @Test
     void deadMember_toldBackAndForth_vanishesEverywhereAfterHalfAMinute() {
-        var one = new MembershipTable();
-        var other = new MembershipTable();
+        var one = table();
+        var other = table();
         long ahead = 1_000_000; // offset of the other member's clock
         one.merge(List.of(new MemberSighting(worker, 0, true)), 0);
         for (long now = 0; now < 30_000; now += 1_000) {
@@ -55,11 +52,11 @@ class MembershipTableTest {
 
     @Test
     void merge_fromALender_acceptsOnlyItsOwnWorkers() {
-        var table = new MembershipTable();
+        var table = table();
         MemberSighting space = sighting(MemberInfo.SPACE, UUID.randomUUID(), "host:1");
         MemberSighting othersWorker = sighting(MemberInfo.WORKER, ServiceIds.newId(HOST), "host:2");
         MemberSighting ownWorker = sighting(MemberInfo.WORKER, ServiceIds.newId(LENDER), "lent:1");
-        table.merge(new GossipServer.Message(HOST, List.of(space, othersWorker)), 0);
+        table.merge(new GossipMessage(HOST, List.of(space, othersWorker), 0, null), 0);
 
         List<MemberSighting> claims = List.of(
                 ownWorker,
@@ -67,7 +64,7 @@ class MembershipTableTest {
                 sighting(MemberInfo.SPACE, space.member().info().id(), "lent:3"),
                 sighting(MemberInfo.WORKER, space.member().info().id(), "lent:4"),
                 sighting(MemberInfo.WORKER, othersWorker.member().info().id(), "lent:5"));
-        table.merge(new GossipServer.Message(LENDER, claims), 1);
+        table.merge(new GossipMessage(LENDER, claims, 0, null), 1);
 
         assertThat(table.sightings(1))
                 .extracting(MemberSighting::member)
@@ -76,10 +73,10 @@ class MembershipTableTest {
 
     @Test
     void merge_manyMessagesFromALender_cannotFillTheTable() {
-        var table = new MembershipTable();
+        var table = table();
         for (int i = 0; i < 2 * LenderRules.MAX_WORKERS; i++) {
             MemberSighting another = sighting(MemberInfo.WORKER, ServiceIds.newId(LENDER), "lent:" + i);
-            table.merge(new GossipServer.Message(LENDER, List.of(another)), 0);
+            table.merge(new GossipMessage(LENDER, List.of(another), 0, null), 0);
         }
 
         assertThat(table.sightings(0)).hasSize(LenderRules.MAX_WORKERS);
@@ -87,20 +84,20 @@ class MembershipTableTest {
 
     @Test
     void listed_byATracker_replacesHearsayButNotWhoCameByItself() {
-        var known = new MembershipTable();
+        var known = table();
         known.merge(
                 List.of(
                         new MemberSighting(worker, 0, true),
                         new MemberSighting(member("heard of", Map.of()), 5, false)),
                 0);
-        known.replaceListed(List.of(), 1);
+        known.replaceListed(MemberQuery.ALL, List.of(), 1);
 
         assertThat(known.sightings(2)).extracting(MemberSighting::member).containsExactly(worker);
     }
 
     @Test
     void told_tooMany_keepsABoundedNumber() {
-        var known = new MembershipTable();
+        var known = table();
         known.merge(
                 Stream.generate(() -> new MemberSighting(member("w", Map.of()), 0, false))
                         .limit(2L * MemberSighting.MAX_MEMBERS)
@@ -111,33 +108,48 @@ class MembershipTableTest {
     }
 
     @Test
-    void sightings_writtenAndRead_areTheSameButForOneThatIsTooLong() throws IOException {
-        var usual = new MemberSighting(member("größe &=", Map.of("a b", "c&d")), 7, true);
-        var bytes = new ByteArrayOutputStream();
-        MemberSighting.write(
-                List.of(new MemberSighting(member("w", Map.of("a", "x".repeat(70_000))), 0, false), usual),
-                new DataOutputStream(bytes));
+    void listed_forANarrowQueryOrAsASample_removesNoOtherMember() {
+        var known = table();
+        known.merge(List.of(new MemberSighting(worker, 5, false)), 0);
+        known.replaceListed(MemberQuery.SPACES, List.of(), 1);
+        known.replaceListed(MemberQuery.WORKERS.sample(1), List.of(member("other", Map.of())), 1);
 
-        assertThat(MemberSighting.read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()))))
-                .containsExactly(usual);
+        assertThat(known.sightings(2)).extracting(MemberSighting::member).contains(worker);
     }
 
     @Test
-    void read_withoutAnEnd_isRefused() {
-        var ones = new InputStream() {
-            @Override
-            public int read() {
-                return 1;
-            }
+    void merge_intoAnEmptyTable_acceptsOldRecordsOnlyIfAMemberReportsALargeGrid() {
+        List<MemberSighting> old = List.of(new MemberSighting(worker, 200_000, false));
+        var known = table();
+        known.merge(new GossipMessage(LENDER, List.of(), 3_000, null), 0);
+        known.merge(new GossipMessage(HOST, old, 10, null), 0);
+        assertThat(known.sightings(0)).isEmpty();
 
-            @Override
-            public int read(byte[] bytes, int from, int count) {
-                Arrays.fill(bytes, from, from + count, (byte) 1);
-                return count;
-            }
-        };
+        known.merge(new GossipMessage(HOST, old, 3_000, null), 0);
+        assertThat(known.sightings(0)).hasSize(1);
+    }
 
-        assertThatThrownBy(() -> MemberSighting.read(new DataInputStream(ones)))
-                .hasMessage("the gossip message exceeds a size limit or contains a negative age");
+    @Test
+    void sample_ofALargeTable_alwaysHasTheSpaceWithDemandAndWhatWasAskedFor() {
+        var demand = new SpaceDemand(true, List.of(new SpaceDemand.Want(WorkerNeeds.ANY, 1, 1)));
+        var busy = new FoundMember(
+                new MemberInfo(
+                        MemberInfo.SPACE,
+                        "busy",
+                        UUID.randomUUID(),
+                        "here:1",
+                        Map.of(SpaceDemand.ATTRIBUTE, demand.text())),
+                Instant.EPOCH);
+        Stream<FoundMember> many = Stream.generate(() -> member("many", Map.of()));
+        var known = table();
+        known.replaceListed(
+                MemberQuery.ALL,
+                Stream.concat(many.limit(3_000), Stream.of(busy, worker)).toList(),
+                0);
+
+        assertThat(known.sample(MemberQuery.WORKERS.named("w"), 1))
+                .hasSizeLessThanOrEqualTo(MembershipTable.SAMPLE_SIZE + 1)
+                .extracting(MemberSighting::member)
+                .contains(busy, worker);
     }
 }

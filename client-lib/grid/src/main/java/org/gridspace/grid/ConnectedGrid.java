@@ -26,6 +26,7 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GridSearch;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
@@ -148,14 +149,16 @@ final class ConnectedGrid implements HostedGrid {
         MasterWarmUp.start();
         try (GridSearch search = GridSearch.open(network, limit)) {
             RemoteSpace space = search.space(name).proxy();
-            List<FoundMember> members = search.members();
+            List<FoundMember> namesakes =
+                    search.members(MemberQuery.SPACES.named(space.address().name()));
             ConnectedGrid grid = connect(
                     space,
-                    new SpaceFinder(laterNetwork, space.address(), members),
+                    new SpaceFinder(laterNetwork, space.address(), namesakes),
                     ConnectedGrid::secret,
                     new TrackerWorkerDirectory(network),
                     ProgramTravel.STORED);
-            Objects.requireNonNull(grid.session.workerMonitor()).setFirstMembers(members);
+            Objects.requireNonNull(grid.session.workerMonitor())
+                    .checkReleases(TrackerWorkerDirectory.through(search.discovery()));
             grid.revocations = RevocationWatcher.start(network);
             return grid;
         } catch (InterruptedException e) {

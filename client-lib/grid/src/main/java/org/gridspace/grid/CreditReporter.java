@@ -1,11 +1,11 @@
 package org.gridspace.grid;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.Owner;
 import org.gridspace.job.OwnerSecret;
@@ -73,15 +73,17 @@ final class CreditReporter {
         }
         OwnerSecret secret = session.secret();
         WorkerAvailabilityMonitor workerMonitor = session.workerMonitor();
-        List<MemberInfo> workers = secret == null || workerMonitor == null ? List.of() : workerMonitor.workers();
         if (secret == null
-                || workers.stream()
-                        .noneMatch(worker ->
-                                secret.owner().equals(worker.attributes().get("owner")))) {
+                || workerMonitor == null
+                || workerMonitor
+                        .workers(MemberQuery.WORKERS
+                                .with("owner", secret.owner())
+                                .sample(1))
+                        .isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
         Map<Owner, Long> byOwner = new HashMap<>();
-        for (MemberInfo worker : workers) {
+        for (MemberInfo worker : workerMonitor.workers(MemberQuery.WORKERS.withIdTexts(byWorker.keySet()))) {
             // A worker cannot have worked longer than the elapsed time multiplied by its slots.
             long most = passedMillis * Math.min(MAX_SLOTS, JobNeeds.number(worker.attributes(), "slots"));
             long millis = Math.min(byWorker.getOrDefault(worker.id().toString(), 0L), most);

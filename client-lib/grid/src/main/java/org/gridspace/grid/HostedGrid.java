@@ -41,7 +41,7 @@ public interface HostedGrid extends Grid {
      * @throws GridUnavailable if the space cannot be reached
      */
     static HostedGrid withWorkers(RemoteSpace space, OwnerSecret secret, Supplier<List<MemberInfo>> workers) {
-        return ConnectedGrid.connect(space, identity -> secret, workers::get, ProgramTravel.LOCAL);
+        return ConnectedGrid.connect(space, identity -> secret, WorkerDirectory.of(workers), ProgramTravel.LOCAL);
     }
 
     /**

@@ -3,7 +3,6 @@ package org.gridspace.grid;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.dispatch.DispatchContext;
 import org.gridspace.grid.dispatch.DispatchedTask;
 import org.gridspace.job.JobKey;
@@ -69,11 +68,10 @@ final class JobDispatchContext implements DispatchContext {
         }
         WorkerAvailabilityMonitor monitor = grid.workerMonitor();
         return monitor != null
-                && monitor.recentWorkers().stream()
-                        .filter(worker -> !excluded.contains(worker.id().toString()))
-                        .map(MemberInfo::attributes)
-                        .filter(worker -> requirement.isMetNowBy(worker, task.java()))
-                        .anyMatch(worker -> !mustBeTrusted || trusts(Owner.of(worker.get(Owner.ATTRIBUTE))));
+                && monitor.hasWorker(worker -> !excluded.contains(worker.id().toString())
+                        && requirement.isMetNowBy(worker.attributes(), task.java())
+                        && (!mustBeTrusted
+                                || trusts(Owner.of(worker.attributes().get(Owner.ATTRIBUTE)))));
     }
 
     @Override

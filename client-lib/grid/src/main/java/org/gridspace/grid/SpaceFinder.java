@@ -17,6 +17,7 @@ import org.gridspace.discovery.FoundSpace;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 
 /** Searches the trackers of a grid for a space by its name. Immutable. */
 final class SpaceFinder {
@@ -35,7 +36,7 @@ final class SpaceFinder {
 
     /**
      * @param network returns the network to search; may block
-     * @param members the members of the grid at the time when the space was first found
+     * @param members the spaces that had the name at the time when the space was first found
      */
     SpaceFinder(Supplier<GridNetwork> network, SpaceAddress space, List<FoundMember> members) {
         this.network = network;
@@ -59,7 +60,8 @@ final class SpaceFinder {
         try (GridDiscovery discovery = GridDiscovery.open(network.get())) {
             boolean hasTracker = discovery.awaitTracker(TRACKER_TIMEOUT);
             while (hasTracker && isWanted.getAsBoolean() && System.nanoTime() - startNanos < SEARCH_NANOS) {
-                select(discovery.spaces(), known.get()).ifPresent(onFound);
+                select(discovery.spaces(MemberQuery.SPACES.named(name)), known.get())
+                        .ifPresent(onFound);
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             }
         }
@@ -67,7 +69,6 @@ final class SpaceFinder {
 
     private Optional<SpaceAddress> select(List<FoundSpace> spaces, UUID known) {
         List<FoundSpace> candidates = spaces.stream()
-                .filter(space -> space.address().name().equals(name))
                 .filter(space -> !namesakes.contains(space.address().spaceId()))
                 .sorted(Comparator.comparing(space -> !space.address().spaceId().equals(known)))
                 .toList();

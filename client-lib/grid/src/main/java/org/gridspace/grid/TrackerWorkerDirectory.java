@@ -8,6 +8,7 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GridSearch;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.GridUnavailable;
 
@@ -16,9 +17,9 @@ record TrackerWorkerDirectory(GridNetwork network) implements WorkerDirectory {
     private static final Duration TRACKER_TIMEOUT = Duration.ofSeconds(5);
 
     @Override
-    public List<MemberInfo> workers() {
+    public List<MemberInfo> workers(MemberQuery query) {
         try (GridSearch search = GridSearch.open(network, WaitLimit.of(TRACKER_TIMEOUT))) {
-            return workersAmong(search.members());
+            return descriptions(search.members(query));
         } catch (GridUnavailable e) {
             return List.of();
         } catch (InterruptedException e) {
@@ -31,14 +32,16 @@ record TrackerWorkerDirectory(GridNetwork network) implements WorkerDirectory {
     public void poll(Consumer<WorkerDirectory> poller) throws InterruptedException {
         try (GridDiscovery discovery = GridDiscovery.open(network)) {
             discovery.awaitTracker(TRACKER_TIMEOUT);
-            poller.accept(() -> workersAmong(discovery.members()));
+            poller.accept(through(discovery));
         }
     }
 
-    static List<MemberInfo> workersAmong(List<FoundMember> members) {
-        return members.stream()
-                .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.WORKER))
-                .toList();
+    /** Returns a directory that asks through a discovery, for as long as the discovery is open. */
+    static WorkerDirectory through(GridDiscovery discovery) {
+        return query -> descriptions(discovery.members(query));
+    }
+
+    private static List<MemberInfo> descriptions(List<FoundMember> members) {
+        return members.stream().map(FoundMember::info).toList();
     }
 }

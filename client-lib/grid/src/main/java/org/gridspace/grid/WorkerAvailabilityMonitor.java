@@ -6,9 +6,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.vocabulary.Timeout;
 
@@ -23,6 +24,7 @@ final class WorkerAvailabilityMonitor {
     private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long FAST_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long SLOW_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PAUSE_NANOS_PER_WORKER = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -33,7 +35,8 @@ final class WorkerAvailabilityMonitor {
     private final Set<Requirement> watched = ConcurrentHashMap.newKeySet();
 
     private volatile boolean hadOnlyOldWorkers;
-    private List<MemberInfo> recent = List.of(); // guarded by this, as is the next field
+    private List<MemberInfo> recent = List.of(); // guarded by this, as are the next two fields
+    private boolean isRecentComplete;
     private long recentAtNanos = System.nanoTime() - RECENT_NANOS;
 
     /** A requirement that tasks place on workers. */
@@ -60,11 +63,12 @@ final class WorkerAvailabilityMonitor {
         needed(job, new JavaVersionRequirement(java, sandbox, owner));
     }
 
-    /** Records the members that the grid had when the program connected. */
-    void setFirstMembers(List<FoundMember> members) {
-        List<MemberInfo> workers = TrackerWorkerDirectory.workersAmong(members);
-        hadOnlyOldWorkers = !workers.isEmpty()
-                && workers.stream().map(MemberInfo::attributes).noneMatch(WorkerRequirement::isCurrent);
+    /** Records whether the workers that the grid has when the program connects can take its tasks. */
+    void checkReleases(WorkerDirectory connected) {
+        Predicate<List<MemberInfo>> hasCurrent =
+                workers -> workers.stream().map(MemberInfo::attributes).anyMatch(WorkerRequirement::isCurrent);
+        List<MemberInfo> workers = connected.sufficient(hasCurrent);
+        hadOnlyOldWorkers = !workers.isEmpty() && !hasCurrent.test(workers);
     }
 
     /** Returns whether the grid had workers when the program connected, and none of them could take its tasks. */
@@ -72,18 +76,31 @@ final class WorkerAvailabilityMonitor {
         return hadOnlyOldWorkers;
     }
 
-    /** Like {@link #workers}, but the answer may be two seconds old. */
-    synchronized List<MemberInfo> recentWorkers() {
-        if (System.nanoTime() - recentAtNanos >= RECENT_NANOS) {
-            recent = workers();
+    /** Returns whether the grid has a suitable worker. A negative answer is at most two seconds old. */
+    synchronized boolean hasWorker(Predicate<MemberInfo> isSuitable) {
+        long ageNanos = System.nanoTime() - recentAtNanos;
+        boolean isKnown = recent.stream().anyMatch(isSuitable)
+                ? ageNanos < Math.max(RECENT_NANOS, pauseNanos(recent))
+                : ageNanos < RECENT_NANOS && isRecentComplete;
+        if (!isKnown) {
+            recent = directory.sufficient(workers -> workers.stream().anyMatch(isSuitable));
             recentAtNanos = System.nanoTime();
+            isRecentComplete = recent.size() != WorkerDirectory.SAMPLE.limit()
+                    || recent.stream().noneMatch(isSuitable);
         }
-        return recent;
+        return recent.stream().anyMatch(isSuitable);
     }
 
-    /** Returns the workers that are currently known. */
-    List<MemberInfo> workers() {
-        return directory.workers();
+    /** Returns the pause after fetching the given workers, which keeps the traffic level however many there are. */
+    private static long pauseNanos(List<MemberInfo> workers) {
+        return workers.isEmpty()
+                ? FAST_POLL_NANOS
+                : Math.min(WATCH_NANOS, Math.max(SLOW_POLL_NANOS, workers.size() * PAUSE_NANOS_PER_WORKER));
+    }
+
+    /** Returns the known workers that a query selects. */
+    List<MemberInfo> workers(MemberQuery query) {
+        return directory.workers(query);
     }
 
     /** Starts checking for a worker that meets the requirement. */
@@ -108,7 +125,8 @@ final class WorkerAvailabilityMonitor {
         Optional<String> lastWarning = Optional.empty();
         boolean met = false;
         for (long age = 0; age < Math.max(WATCH_NANOS, 2 * workerWaitNanos); age = System.nanoTime() - start) {
-            List<MemberInfo> workers = polled.workers();
+            List<MemberInfo> workers =
+                    polled.sufficient(some -> needed.warningIfUnmet(job, some).isEmpty());
             // A stopped grid is empty too.
             boolean isConclusive = !workers.isEmpty() || !areWorkersLocal && age > workerWaitNanos && !met;
             Optional<String> now = isConclusive ? needed.warningIfUnmet(job, workers) : lastWarning;
@@ -117,7 +135,7 @@ final class WorkerAvailabilityMonitor {
             }
             met |= isConclusive && now.isEmpty();
             lastWarning = now;
-            LockSupport.parkNanos(this, workers.isEmpty() ? FAST_POLL_NANOS : SLOW_POLL_NANOS);
+            LockSupport.parkNanos(this, pauseNanos(workers));
         }
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.gridspace.client.SpaceAddress;
@@ -17,6 +18,7 @@ import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.HostProxy;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.server.host.HostDiskSpace;
@@ -41,9 +43,10 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     private final boolean isInsecure;
     private volatile @Nullable GridMember announced;
 
-    /** Starts searching for trackers on the given network. */
+    /** Starts searching for trackers on the given network, and follows the changes of their lists. */
     public GridSpaceDirectory(GridNetwork network) {
         this(GridDiscovery.open(network), PAGE_TIMEOUT, network.insecureNetwork());
+        discovery.followChanges();
     }
 
     /** Uses a discovery that has already found a tracker, and waits at most {@code limit} for a space. */
@@ -65,6 +68,11 @@ public final class GridSpaceDirectory implements SpaceDirectory {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    @Override
+    public Set<String> unwatched() {
+        return SpaceSelection.unwatched(listed.members());
     }
 
     @Override
@@ -151,9 +159,8 @@ public final class GridSpaceDirectory implements SpaceDirectory {
 
     @Override
     public String commandOptions() {
-        return discovery.members().stream()
+        return discovery.members(MemberQuery.ofKind(MemberInfo.TRACKER)).stream()
                 .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.TRACKER))
                 .map(info -> "--tracker " + info.address() + (isInsecure ? " --insecure-network" : ""))
                 .findFirst()
                 .orElse("");

@@ -11,6 +11,7 @@ import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
@@ -138,8 +139,7 @@ public final class ConsoleCommand extends BaseCommand {
      * @param space a space that the consoles must show, or null for any
      */
     static List<URI> registered(GridLookup grid, @Nullable String space) throws InterruptedException {
-        return grid.members().stream()
-                .filter(member -> member.info().kind().equals(MemberInfo.CONSOLE))
+        return grid.members(MemberQuery.ofKind(MemberInfo.CONSOLE)).stream()
                 .filter(member -> space == null
                         || space.equals(member.info().attributes().getOrDefault(SpaceDirectory.ONLY_SPACE, space)))
                 .sorted(Comparator.comparing(

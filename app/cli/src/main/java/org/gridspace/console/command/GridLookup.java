@@ -8,7 +8,7 @@ import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GridSearch;
-import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.viewer.GridSpaceDirectory;
 import org.jspecify.annotations.Nullable;
@@ -58,11 +58,14 @@ final class GridLookup implements AutoCloseable {
         return search.members();
     }
 
+    /** Returns the registered members that a query selects. */
+    List<FoundMember> members(MemberQuery query) throws InterruptedException {
+        return search.members(query);
+    }
+
     /** Returns the registered workers. */
     List<FoundMember> workers() throws InterruptedException {
-        return members().stream()
-                .filter(member -> member.info().kind().equals(MemberInfo.WORKER))
-                .toList();
+        return members(MemberQuery.WORKERS);
     }
 
     /** Returns the URI with which programs connect to the space {@code name}. */

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -44,11 +45,7 @@ final class JobListing {
         List<GridWorker> workers = grid.workers().stream()
                 .map(worker -> GridWorker.of(worker.info()))
                 .toList();
-        List<FoundSpace> spaces = space == null
-                ? grid.spaces().stream()
-                        .filter(found -> found.isAlive(PROBE_TIMEOUT))
-                        .toList()
-                : List.of(grid.awaitSpace(space));
+        List<FoundSpace> spaces = space == null ? spacesToRead(grid) : List.of(grid.awaitSpace(space));
         List<SpaceJobs> read = new ArrayList<>();
         for (FoundSpace found : spaces) {
             read.add(read(found));
@@ -62,6 +59,14 @@ final class JobListing {
             }
         }
         return new JobListing(lines);
+    }
+
+    private static List<FoundSpace> spacesToRead(GridLookup grid) throws InterruptedException {
+        List<FoundSpace> all = grid.spaces();
+        Set<String> withoutJobs = grid.consoleSpaces().unwatched();
+        return all.stream()
+                .filter(found -> !withoutJobs.contains(found.address().name()) && found.isAlive(PROBE_TIMEOUT))
+                .toList();
     }
 
     private static JobSummary withAdvice(JobSummary job, JobAdvisor advisor, FoundSpace space) {

@@ -3,11 +3,8 @@ package org.gridspace.console.command;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.keys.MemberCredentials;
@@ -92,14 +89,10 @@ final class ProgramGridSelector implements AutoCloseable {
     }
 
     private static String onlySpace(GridLookup lookup) throws InterruptedException {
-        Map<Boolean, List<String>> byNode = lookup.members().stream()
-                .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.SPACE))
-                .collect(Collectors.partitioningBy(
-                        info -> info.attributes().containsKey(NodeCard.ATTRIBUTE),
-                        Collectors.mapping(MemberInfo::name, Collectors.toList())));
-        List<String> names = byNode.getOrDefault(false, List.of());
-        if (names.isEmpty() && !byNode.getOrDefault(true, List.of()).isEmpty()) {
+        List<String> names = lookup.members(MemberQuery.STANDALONE_SPACES).stream()
+                .map(space -> space.info().name())
+                .toList();
+        if (names.isEmpty() && !lookup.members(MemberQuery.SPACES.sample(1)).isEmpty()) {
             return lookup.awaitSpace(null).address().name();
         } else if (names.size() != 1) {
             throw UsageErrors.of("in a grid with credentials, a program must use a space served by a host; "
@@ -114,7 +107,7 @@ final class ProgramGridSelector implements AutoCloseable {
             GridLookup lookup, String name, @Nullable CloseOnShutdown<?> own, PrintWriter err)
             throws IOException, InterruptedException {
         lookup.awaitSpace(name);
-        if (lookup.workers().isEmpty()) {
+        if (lookup.members(MemberQuery.WORKERS.sample(1)).isEmpty()) {
             err.println(MESSAGE_PREFIX
                     + "the grid has no workers yet; waiting for one (start one with `gridspace worker`)");
         }

@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.Gossip;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.TrackerListing;
 
@@ -15,8 +18,9 @@ import org.gridspace.discovery.TrackerListing;
  * @param trackers one line for each tracker
  * @param problems the reasons why the node is not fully part of the grid
  * @param isolation why the node's worker gets no tasks from the grid; empty if nothing suggests that
+ * @param members the registered members of the grid; empty if they were not asked for
  */
-record GridConnection(List<String> trackers, List<String> problems, String isolation) {
+record GridConnection(List<String> trackers, List<String> problems, String isolation, List<MemberInfo> members) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /**
@@ -44,11 +48,24 @@ record GridConnection(List<String> trackers, List<String> problems, String isola
         Optional<String> refusal = gossip.refusal();
         refusal.ifPresent(problems::add);
         if (listings.isEmpty() && !isAlone && !own.isEmpty() && refusal.isEmpty()) {
-            problems.add("no tracker responds"
-                    + (gossip.replacesTrackers() ? "; the node finds other members by gossip" : ", nor any member"));
+            problems.add("no tracker responds" + withoutTracker(gossip));
         }
         String unlisted = isAlone || gossip.replacesTrackers() ? "" : "the grid does not list this worker";
-        return new GridConnection(lines, problems, isListed ? "" : refusal.orElse(unlisted));
+        Stream<FoundMember> listed = listings.stream().flatMap(listing -> listing.members().stream());
+        Stream<FoundMember> members =
+                listings.stream().anyMatch(TrackerListing::answers) ? listed : gossip.members(MemberQuery.ALL).stream();
+        return new GridConnection(
+                lines,
+                problems,
+                isListed ? "" : refusal.orElse(unlisted),
+                Stream.concat(own.stream(), members.map(FoundMember::info)).toList());
+    }
+
+    private static String withoutTracker(Gossip gossip) {
+        if (gossip.replacesTrackers()) {
+            return "; the node finds other members by gossip";
+        }
+        return gossip.isPostponed() ? "; the node will turn to other members within 30 s" : ", nor any member";
     }
 
     /** Returns the result of the node's regular probes, without waiting for any tracker. */
@@ -60,7 +77,7 @@ record GridConnection(List<String> trackers, List<String> problems, String isola
         Optional<String> refusal = gossip.refusal();
         String unlisted = configured.isEmpty() || gossip.replacesTrackers() ? "" : "no tracker responds";
         return new GridConnection(
-                lines, refusal.stream().toList(), answering.isEmpty() ? refusal.orElse(unlisted) : "");
+                lines, refusal.stream().toList(), answering.isEmpty() ? refusal.orElse(unlisted) : "", List.of());
     }
 
     private static List<String> silent(List<TrackerAddress> configured, List<TrackerAddress> answering) {

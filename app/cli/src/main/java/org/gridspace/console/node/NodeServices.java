@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.gridspace.common.MachineName;
 import org.gridspace.discovery.AddressRefused;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.discovery.RemoteCheck;
 import org.gridspace.discovery.RemoteCheckServer;
@@ -49,6 +50,10 @@ import org.jspecify.annotations.Nullable;
 final class NodeServices implements AutoCloseable {
     private static final Logger LOG = System.getLogger(NodeServices.class.getName());
     private static final long DEFAULT_RELAY_RATE = 10 << 20;
+
+    /** The other nodes whose relays are tried. */
+    private static final MemberQuery RELAYS =
+            MemberQuery.SPACES.with(Relay.ATTRIBUTE).sample(16);
 
     private final Path home;
     private final Identity identity;
@@ -294,7 +299,7 @@ final class NodeServices implements AutoCloseable {
     private List<HostPort> relays() {
         return Stream.concat(
                         trackers.stream().map(at -> new HostPort(at.host(), Relay.DEFAULT_PORT)),
-                        network.gossip().members().flatMap(member -> Relay.of(member.info()).stream()))
+                        network.gossip().members(RELAYS).stream().flatMap(member -> Relay.of(member.info()).stream()))
                 .filter(place -> !place.host().equals(network.advertisedHost()))
                 .distinct()
                 .toList();
@@ -373,7 +378,7 @@ final class NodeServices implements AutoCloseable {
                                 : keys.member().grid() + ", as " + keys.member().rolesText())
                 .add("address", place());
         grid.trackers().forEach(line -> status.add("trackers", line));
-        status.add("members", network.gossip().members().count());
+        status.add("members", verifies ? MachineCount.of(grid.members()) : "");
         space.running()
                 .ifPresent(host -> status.add("space", host.address().name()).add("reached", describeReach(host)));
         relay.running()

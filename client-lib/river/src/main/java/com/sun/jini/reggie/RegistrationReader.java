@@ -30,13 +30,20 @@ public final class RegistrationReader {
      * @throws IllegalArgumentException if the registrar is not a Reggie proxy
      */
     public static List<Map<String, String>> texts(ServiceRegistrar registrar, Entry template) throws RemoteException {
+        return texts(registrar, template, MOST);
+    }
+
+    /** Like {@link #texts(ServiceRegistrar, Entry)}, but reads at most the given number of registrations. */
+    public static List<Map<String, String>> texts(ServiceRegistrar registrar, Entry template, int maxMatches)
+            throws RemoteException {
         if (!(registrar instanceof RegistrarProxy proxy)) {
             throw new IllegalArgumentException("The lookup service is not a Reggie registrar: "
                     + registrar.getClass().getName());
         }
         Template query = new Template(new ServiceTemplate(null, null, new Entry[] {template}));
         List<Map<String, String>> found = new ArrayList<>();
-        for (Object item : proxy.server.lookup(query, MOST).items) {
+        List<?> items = proxy.server.lookup(query, Math.min(MOST, maxMatches)).items;
+        for (Object item : items == null ? List.of() : items) { // null if no registration was asked for
             EntryRep[] attributes = ((Item) item).attributeSets;
             for (EntryRep attribute : attributes) {
                 if (attribute != null && attribute.eclass.equals(query.attributeSetTemplates[0].eclass)) {

@@ -1,12 +1,15 @@
 package org.gridspace.server.host;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.gridspace.discovery.FoundMember;
+import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.vocabulary.HostPort;
 
@@ -18,6 +21,14 @@ import org.gridspace.vocabulary.HostPort;
 public record KnownHosts(Map<HostPeer, String> names) {
     /** The name of the attribute that holds the address at which clients reach a host's replicas. */
     static final String CLIENTS = "clients";
+
+    /** Selects all replica hosts. */
+    static final MemberQuery QUERY = MemberQuery.ofKind(MemberInfo.HOST);
+
+    /** Looks up the hosts with the given IDs. */
+    static List<HostPeer> withIds(GridDiscovery discovery, Collection<String> ids) {
+        return among(discovery.members(QUERY.withIdTexts(ids))).all();
+    }
 
     /** Selects the replica hosts from the members of a grid. */
     public static KnownHosts among(List<FoundMember> members) {

@@ -10,8 +10,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.client.HostCalls;
@@ -82,7 +83,13 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
         this.control = control;
         this.destroy = destroy;
         this.marks = marks;
-        this.thread = Executors.newSingleThreadExecutor(DaemonThreads.named("gridspace-presence-" + name));
+        this.thread = new ThreadPoolExecutor( // without a thread while idle
+                0,
+                1,
+                2,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                DaemonThreads.named("gridspace-presence-" + name));
     }
 
     /** Sets the address at which the replica serves. The space cannot be registered before this call. */
@@ -246,7 +253,7 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
         execute(() -> {
             GridMember present = member;
             if (present != null && names != null) {
-                present.neighbours().thenAccept(found -> execute(() -> resolveNameConflict(found)));
+                present.neighbours(names.queries()).thenAccept(found -> execute(() -> resolveNameConflict(found)));
             }
         });
     }

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
 
 /**
  * Resolves a conflict between two running spaces with the same name. Such a conflict arises if no tracker was available
@@ -64,6 +66,11 @@ final class NameConflictResolver {
     /** Returns the name under which the space should be advertised. */
     String name() {
         return yielded ? name + "~" + id.toString().substring(0, 8) : name;
+    }
+
+    /** Returns the queries that find this space and its rivals. */
+    List<MemberQuery> queries() {
+        return Stream.of(name, name()).distinct().map(MemberQuery.SPACES::named).toList();
     }
 
     /** Checks the registered members for a conflict, and returns whether {@link #name} has changed. */

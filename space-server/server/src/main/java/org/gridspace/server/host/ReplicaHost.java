@@ -18,6 +18,7 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.Marks;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.server.backup.RestoredSpaceState;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
@@ -301,10 +302,8 @@ final class ReplicaHost implements AutoCloseable {
     }
 
     private Optional<String> nameOf(UUID space) {
-        return discovery.spaces().stream()
-                .map(found -> found.address())
-                .filter(address -> address.spaceId().equals(space))
-                .map(address -> address.name())
+        return discovery.spaces(MemberQuery.SPACES.withIds(List.of(space))).stream()
+                .map(found -> found.address().name())
                 .findFirst();
     }
 

@@ -17,8 +17,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import org.gridspace.client.SpaceAddress;
+import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridDiscovery;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.server.replication.ReplicaSetManager;
 import org.gridspace.server.replication.peers.FollowerStatus;
 import org.gridspace.server.replication.peers.HostPeer;
@@ -38,6 +41,13 @@ final class ReplicaReconciler implements AutoCloseable {
      */
     private static final long DUPLICATE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** The hosts among which replicas are placed first. Being random, they spread the replicas of a large grid. */
+    private static final MemberQuery SAMPLE = KnownHosts.QUERY.sample(16);
+
+    /** The pause between searches among all hosts, which are made only if the sample has too few eligible ones. */
+    private static final Backoff FULL_SEARCH_PAUSE_NANOS =
+            new Backoff(TimeUnit.SECONDS.toNanos(10), TimeUnit.MINUTES.toNanos(30));
+
     private final ReplicaHost host;
     private final GridDiscovery discovery;
     private final SpaceAddress own;
@@ -51,6 +61,8 @@ final class ReplicaReconciler implements AutoCloseable {
     private final Set<HostPeer> reportedIneligible = new HashSet<>();
 
     private long lastQueryNanos = System.nanoTime();
+    private long fullSearchNanos;
+    private long fullSearchPauseNanos;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("gridspace-recruiter"));
 
@@ -110,7 +122,9 @@ final class ReplicaReconciler implements AutoCloseable {
         boolean searches = host.raft().isSearching();
         if (searches || System.nanoTime() - lastQueryNanos > DUPLICATE_CHECK_NANOS) {
             lastQueryNanos = System.nanoTime();
-            host.raft().addCandidateAddresses(hosts());
+            host.raft()
+                    .addCandidateAddresses(
+                            KnownHosts.withIds(discovery, host.raft().members().hostIds()));
             complete = !searches;
         }
         complete &= reconcile(own, ownReplicas);
@@ -174,7 +188,7 @@ final class ReplicaReconciler implements AutoCloseable {
             int missing)
             throws IOException {
         UUID space = kept.spaceId();
-        List<HostPeer> candidates = eligible(members, space, candidates(others));
+        List<HostPeer> candidates = candidates(members, space, others, lost.size() + Math.max(0, missing));
         List<FollowerStatus> leavers = lost.subList(0, Math.min(lost.size(), candidates.size()));
         int added = Math.min(missing, candidates.size() - leavers.size());
         if ((1 + others.size() + added) % 2 == 0) {
@@ -196,11 +210,43 @@ final class ReplicaReconciler implements AutoCloseable {
                                 : "is revoked or lacks the right to replicate")));
     }
 
-    /** Returns the candidates that respond, support the space's feature level and are allowed to replicate it. */
-    private List<HostPeer> eligible(ReplicaSetManager members, UUID space, List<HostPeer> candidates)
+    /** Returns up to {@code wanted} eligible hosts that have no replica of the space yet. */
+    private List<HostPeer> candidates(ReplicaSetManager members, UUID space, List<FollowerStatus> others, int wanted)
+            throws IOException {
+        Set<String> tried = new HashSet<>();
+        tried.add(host.raft().id());
+        others.forEach(other -> tried.add(other.peer().id()));
+        List<FoundMember> sample = discovery.members(SAMPLE);
+        List<HostPeer> found = eligible(members, space, untried(sample, tried), wanted);
+        if (found.size() < wanted && SAMPLE.isPartial(sample) && takeFullSearch()) {
+            List<HostPeer> rest = untried(discovery.members(KnownHosts.QUERY), tried);
+            found.addAll(eligible(members, space, rest, wanted - found.size()));
+        }
+        fullSearchPauseNanos = found.size() < wanted ? fullSearchPauseNanos : 0;
+        return found;
+    }
+
+    private static List<HostPeer> untried(List<FoundMember> hosts, Set<String> tried) {
+        return KnownHosts.among(hosts).all().stream()
+                .filter(found -> tried.add(found.id()))
+                .toList();
+    }
+
+    private boolean takeFullSearch() {
+        if (fullSearchPauseNanos > 0 && System.nanoTime() - fullSearchNanos < fullSearchPauseNanos) {
+            return false;
+        }
+        fullSearchNanos = System.nanoTime();
+        fullSearchPauseNanos = FULL_SEARCH_PAUSE_NANOS.after(fullSearchPauseNanos);
+        return true;
+    }
+
+    /** Returns the first candidates that respond, support the space's feature level and are allowed to replicate it. */
+    private List<HostPeer> eligible(ReplicaSetManager members, UUID space, List<HostPeer> candidates, int wanted)
             throws IOException {
         List<HostPeer> eligible = new ArrayList<>();
-        for (HostPeer candidate : candidates) {
+        for (int i = 0; i < candidates.size() && eligible.size() < wanted; i++) {
+            HostPeer candidate = candidates.get(i);
             if (members.supportsLevel(space, candidate) && mayReplicate.test(space, candidate)) {
                 eligible.add(candidate);
             } else if (reportedIneligible.add(candidate)) {
@@ -231,19 +277,6 @@ final class ReplicaReconciler implements AutoCloseable {
                         Level.INFO,
                         "space " + space + " is kept at " + address + ", too: that host is now a voting replica"));
         voters.put(space, now);
-    }
-
-    /** Returns the hosts that have no replica of the space yet. */
-    private List<HostPeer> candidates(List<FollowerStatus> others) {
-        Set<String> taken = new HashSet<>();
-        taken.add(host.raft().id());
-        others.forEach(other -> taken.add(other.peer().id()));
-        return hosts().stream().filter(found -> taken.add(found.id())).toList();
-    }
-
-    /** Returns all replica hosts that are registered with the trackers. */
-    private List<HostPeer> hosts() {
-        return KnownHosts.among(discovery.members()).all();
     }
 
     @Override

@@ -27,6 +27,7 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.Marks;
+import org.gridspace.discovery.MemberQuery;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
@@ -128,8 +129,8 @@ public final class SpaceHost implements AutoCloseable {
                 StartupNameCheck.requireFree(discovery, config.name(), own.id());
                 if (replicas != null) {
                     replicas.raft()
-                            .requireNoDuplicate(
-                                    KnownHosts.among(discovery.members()).all());
+                            .requireNoDuplicate(KnownHosts.withIds(
+                                    discovery, List.of(replicas.raft().id())));
                 }
             }
             SpaceHost host = start(config, own, log(own.id(), replicas, seed), replicas, closeSteps);
@@ -186,7 +187,7 @@ public final class SpaceHost implements AutoCloseable {
         var search = new FutureTask<>(() -> {
             boolean answers = discovery.awaitTracker(TRACKER_TIMEOUT);
             if (answers) {
-                LOG.log(Level.DEBUG, "the trackers list " + discovery.spaces().size() + " spaces");
+                discovery.spaces(MemberQuery.SPACES.sample(1));
             }
             return answers;
         });

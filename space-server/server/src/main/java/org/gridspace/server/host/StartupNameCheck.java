@@ -13,6 +13,7 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.discovery.GridDiscovery;
+import org.gridspace.discovery.MemberQuery;
 
 /**
  * Checks during startup that no other running space has the same name. {@link NameConflictResolver} handles conflicts that appear
@@ -41,7 +42,7 @@ final class StartupNameCheck {
         for (List<FoundSpace> rivals = rivals(discovery, own.name(), own.spaceId());
                 !rivals.isEmpty();
                 rivals = rivals(discovery, own.name(), own.spaceId())) {
-            Optional<FoundSpace> earlier = earlier(discovery, rivals, own.spaceId());
+            Optional<FoundSpace> earlier = earlier(discovery, rivals, own);
             if (earlier.isPresent()) {
                 throw new SpaceNameTakenException(earlier.get().address());
             } else if (System.nanoTime() - deadline >= 0) {
@@ -51,22 +52,21 @@ final class StartupNameCheck {
         }
     }
 
-    private static Optional<FoundSpace> earlier(GridDiscovery discovery, List<FoundSpace> rivals, UUID own) {
+    private static Optional<FoundSpace> earlier(GridDiscovery discovery, List<FoundSpace> rivals, SpaceAddress own) {
         Map<UUID, Instant> since = new HashMap<>();
-        for (FoundMember found : discovery.members()) {
+        for (FoundMember found : discovery.members(MemberQuery.SPACES.named(own.name()))) {
             since.put(found.info().id(), found.since());
         }
         Comparator<UUID> order = Comparator.comparing((UUID id) -> since.getOrDefault(id, Instant.MAX))
                 .thenComparing(Comparator.naturalOrder());
         return rivals.stream()
-                .filter(rival -> order.compare(rival.address().spaceId(), own) < 0)
+                .filter(rival -> order.compare(rival.address().spaceId(), own.spaceId()) < 0)
                 .findFirst();
     }
 
     private static List<FoundSpace> rivals(GridDiscovery discovery, String name, UUID id) {
-        return discovery.spaces().stream()
-                .filter(space -> space.address().name().equals(name)
-                        && !space.address().spaceId().equals(id))
+        return discovery.spaces(MemberQuery.SPACES.named(name)).stream()
+                .filter(space -> !space.address().spaceId().equals(id))
                 .filter(space -> space.isAlive(PROBE_TIMEOUT))
                 .toList();
     }

@@ -6,7 +6,9 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -49,6 +51,13 @@ public final class ReplicaSetManager {
 
     ReplicaSetManager(RaftHost host) {
         this.host = host;
+    }
+
+    /** Returns the IDs of this host and of all hosts with which it shares a space. */
+    public Set<String> hostIds() {
+        Set<String> ids = new HashSet<>(Set.of(host.id()));
+        host.allGroups().forEach(group -> group.others().forEach(other -> ids.add(other.id())));
+        return ids;
     }
 
     /** Returns whether this host leads the space. */

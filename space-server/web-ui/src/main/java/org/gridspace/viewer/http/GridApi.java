@@ -143,7 +143,7 @@ final class GridApi {
         List<GridOverview.Problem> unknown = new ArrayList<>();
         for (GridOverview.Space space : view.spaces()) {
             try {
-                if (mayRead(who, space)) {
+                if (space.entries() != GridOverview.Space.NOT_POLLED && mayRead(who, space)) {
                     readable.add(space.name());
                 }
             } catch (IOException e) {

@@ -39,6 +39,9 @@ public final class GridMetrics {
             reportWorkers(scrape, view.workers());
         }
         for (GridOverview.Space space : view.spaces()) {
+            if (space.entries() == GridOverview.Space.NOT_POLLED) {
+                continue;
+            }
             String name = space.name();
             scrape.set(Metric.SPACE_UP, space.awayMillis() == 0 ? 1 : 0, name);
             if (space.awayMillis() == 0) {

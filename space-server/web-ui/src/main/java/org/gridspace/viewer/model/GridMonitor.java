@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +41,7 @@ public final class GridMonitor implements AutoCloseable {
 
     private static final long SLOW_TRACKER_MILLIS = 5_000;
     private static final long EVICTION_MILLIS = 3_600_000;
+    private static final long UNWATCHED_EVICTION_MILLIS = 60_000;
 
     /** The time for which an unlisted space with open jobs stays in the view. By default, masters wait that long for it. */
     private static final long MISSED_MILLIS = 900_000;
@@ -60,7 +62,7 @@ public final class GridMonitor implements AutoCloseable {
     private long refreshedNanos;
 
     /** The latest listing from the trackers. */
-    private record Listing(List<String> spaces, List<GridWorker> workers, boolean isCurrent) {}
+    private record Listing(List<String> spaces, Set<String> unwatched, List<GridWorker> workers, boolean isCurrent) {}
 
     /** Creates a monitor that gives no advice. The caller remains responsible for closing the directory. */
     public GridMonitor(SpaceDirectory directory) {
@@ -139,16 +141,17 @@ public final class GridMonitor implements AutoCloseable {
         await(shown.stream().map(MonitoredSpace::poll), deadline);
         List<State> states = shown.stream().map(MonitoredSpace::state).toList();
         boolean hasTracker = grid.isCurrent && !isTrackerSlow && !lookup.isCompletedExceptionally();
-        return compose(grid.workers, states, hasTracker, deadline);
+        return compose(grid, states, hasTracker, deadline);
     }
 
     private void list() {
-        listed = new Listing(directory.names(), directory.workers(), directory.isCurrent());
+        listed = new Listing(directory.names(), directory.unwatched(), directory.workers(), directory.isCurrent());
     }
 
-    /** Returns the listed spaces, and those that have disappeared while they had open jobs. */
+    /** Returns the listed spaces that are watched, and those that have disappeared while they had open jobs. */
     private List<MonitoredSpace> shown(Listing grid) {
         var names = new TreeSet<>(grid.spaces);
+        names.removeAll(grid.unwatched);
         spaces.forEach((name, space) -> {
             SpaceJobs jobs = space.poller().jobs();
             SpaceOverview last = space.poller().overview();
@@ -160,7 +163,8 @@ public final class GridMonitor implements AutoCloseable {
         return names.stream().map(this::monitored).toList();
     }
 
-    private GridOverview compose(List<GridWorker> registered, List<State> states, boolean hasTracker, long deadline) {
+    private GridOverview compose(Listing grid, List<State> states, boolean hasTracker, long deadline) {
+        List<GridWorker> registered = grid.workers;
         List<SpaceJobs> current = states.stream()
                 .filter(state -> state.awayMillis() == 0)
                 .flatMap(state -> Stream.ofNullable(state.jobs()))
@@ -192,6 +196,9 @@ public final class GridMonitor implements AutoCloseable {
             problems.addAll(MonitoredSpace.problems(state, its));
             jobs.addAll(its);
         });
+        var unpolled = new TreeSet<>(grid.unwatched);
+        places.forEach(space -> unpolled.remove(space.name()));
+        unpolled.forEach(name -> places.add(new GridOverview.Space(name, 0, GridOverview.Space.NOT_POLLED, 0)));
         List<WorkerSummary> workers = roster.summaries(current, current.size() == states.size(), now);
         problems.addAll(GridProblems.ofWorkers(workers, jobs.stream().anyMatch(JobSummary::isOpen)));
         if (!hasTracker) {
@@ -216,12 +223,18 @@ public final class GridMonitor implements AutoCloseable {
 
     /**
      * Notes which workers have gone while nobody is looking, and disconnects from the spaces that nobody has looked at
-     * for an hour. Call it every ten seconds. It costs one request to the trackers and one to each connected space, and
+     * for an hour, or for a minute if they are not watched. Call it every ten seconds. It costs one request to the trackers and one to each connected space, and
      * does not block.
      */
     public void rememberWorkers() {
         remembering.start(() -> {
-            spaces.values().removeIf(space -> space.poller().closeIfUnused(EVICTION_MILLIS));
+            Set<String> unwatched = directory.unwatched();
+            spaces.values()
+                    .removeIf(space -> space.poller()
+                            .closeIfUnused(
+                                    unwatched.contains(space.poller().name())
+                                            ? UNWATCHED_EVICTION_MILLIS
+                                            : EVICTION_MILLIS));
             if (isLookedAt()) {
                 return;
             }

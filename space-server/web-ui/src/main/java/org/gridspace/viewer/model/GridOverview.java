@@ -42,8 +42,11 @@ public record GridOverview(
      *
      * @param name the name of the space
      * @param awayMillis how long the space has not been responding, in which case its jobs are stale; 0 if it responds
-     * @param entries the number of its entries
+     * @param entries the number of its entries, or {@value #NOT_POLLED} for a space without jobs that is not polled
      * @param openJobs the number of its open jobs
      */
-    public record Space(String name, long awayMillis, long entries, int openJobs) {}
+    public record Space(String name, long awayMillis, long entries, int openJobs) {
+        /** The number of entries of a space about which only its registration is known. */
+        public static final long NOT_POLLED = -1;
+    }
 }

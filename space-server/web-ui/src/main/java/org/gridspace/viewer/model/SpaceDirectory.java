@@ -3,6 +3,7 @@ package org.gridspace.viewer.model;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.gridspace.client.SpaceClient;
 
 /** Locates the spaces, hosts and workers that the console shows. Thread-safe; methods may block. */
@@ -16,6 +17,11 @@ public interface SpaceDirectory extends AutoCloseable {
 
     /** Returns the names of the currently known spaces. */
     List<String> names();
+
+    /** Returns the names of the spaces that hold no jobs, and that are not polled unless somebody looks at them. */
+    default Set<String> unwatched() {
+        return Set.of();
+    }
 
     /**
      * Opens a new session with a space.
