@@ -144,6 +144,10 @@ class GridspaceTest {
                         "bench --without blitz",
                         "gridspace bench: --without blitz: must be one of outrigger, outrigger-flat, redis, tcp,"
                                 + " gridspace, local, watched, threads, hazelcast, ignite, dask, ray"),
+                Arguments.of("bench scale --nodes 1", "gridspace bench: --nodes 1: must be between 2 and 4000"),
+                Arguments.of(
+                        "bench --nodes 50",
+                        "gridspace bench: --nodes requires a scale row, as in `gridspace bench scale --nodes 50`"),
                 Arguments.of("bench --size 0", "gridspace bench: --size 0.0: must be greater than 0 and at most 100"),
                 Arguments.of("read a", "gridspace read: missing CLASS"),
                 Arguments.of("read a C x", "gridspace read: 'x' is not of the form field=type:value"),

@@ -108,7 +108,7 @@ public final class InProcessWorker implements AutoCloseable {
     /**
      * The program's own JVM. It can run any class that the program has loaded, so tasks name the oldest Java version.
      */
-    private record CurrentJdk(TaskAdmissionPolicy admission) implements TaskJdk {
+    record CurrentJdk(TaskAdmissionPolicy admission) implements TaskJdk {
         @Override
         public int feature() {
             return Runtime.version().feature();

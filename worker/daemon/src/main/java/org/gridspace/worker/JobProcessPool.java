@@ -348,8 +348,8 @@ final class JobProcessPool implements TaskRunnerProvider {
         }
     }
 
-    /** Returns the number of processes, both idle and busy. */
-    int size() {
+    @Override
+    public int size() {
         return pool.getNumActive() + pool.getNumIdle();
     }
 

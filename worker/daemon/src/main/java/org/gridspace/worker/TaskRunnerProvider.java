@@ -59,6 +59,11 @@ interface TaskRunnerProvider extends AutoCloseable {
         return 0;
     }
 
+    /** Returns the number of sandbox processes, both idle and busy. */
+    default int size() {
+        return 0;
+    }
+
     /** Releases idle resources, because no task will arrive for a while. */
     default void releaseIdle() {}
 

@@ -14,7 +14,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.gridspace.child.image.Jdk;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.common.MachineName;
@@ -38,6 +37,7 @@ import org.gridspace.worker.sandbox.ProcessPriority;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxConfig;
 import org.gridspace.worker.sandbox.SandboxLevel;
+import org.gridspace.worker.sandbox.TaskRunner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,11 +58,11 @@ public final class WorkerNode implements AutoCloseable {
     private final UUID id;
     private final String machine = MachineName.read();
     private final WorkerConfig config;
-    private final Sandbox sandbox;
+    private final TaskRuntime sandbox;
     private final TaskAdmissionPolicy admission;
     private final TaskJdk usual;
     private final List<AlternateJdk> later;
-    private final JobProcessPool processPool;
+    private final TaskRunnerProvider processPool;
     private final WorkerCore core;
     private final WorkerHealth health;
     private final LedgerPersister ledgerPersister;
@@ -78,7 +78,7 @@ public final class WorkerNode implements AutoCloseable {
     private WorkerNode(
             WorkerConfig config,
             SandboxProfile profile,
-            Sandbox sandbox,
+            TaskRuntime sandbox,
             @Nullable IdleMonitor watch,
             Function<MemberInfo, WorkerPresence> join) {
         id = newId(config.network().identity().credentials());
@@ -96,7 +96,7 @@ public final class WorkerNode implements AutoCloseable {
         }
         TaskQueue line = WorkerCore.line(config.slots(), sandbox.maxProcesses(), true);
         ExecutorService answers = WorkerCore.newBlockingExecutor();
-        processPool = new JobProcessPool(sandbox, line::runLimit, answers);
+        processPool = sandbox.runners(line::runLimit, answers);
         ledgerPersister = new LedgerPersister(config);
         has = Map.of(
                 "slots",
@@ -118,8 +118,8 @@ public final class WorkerNode implements AutoCloseable {
                 processPool,
                 faults,
                 answers);
-        usual = new TaskJdk.DefaultJdk(admission, sandbox);
-        later = AlternateJdk.select(Jdk.installed(), sandbox, config, this::announce);
+        usual = sandbox.defaultJdk(admission);
+        later = sandbox.alternateJdks(config, this::announce);
         presence = join.apply(info());
     }
 
@@ -167,12 +167,29 @@ public final class WorkerNode implements AutoCloseable {
                         !config.alone()));
         WorkerNode node;
         try {
-            node = new WorkerNode(limitSlotsToMemory(config, sandbox), profile, sandbox, watch, join);
+            node = new WorkerNode(
+                    limitSlotsToMemory(config, sandbox), profile, new SandboxRuntime(sandbox), watch, join);
         } catch (RuntimeException e) {
             sandbox.close();
             throw e;
         }
         node.pause(isPaused);
+        node.begin();
+        return node;
+    }
+
+    /**
+     * Starts a worker for the scale benchmark. It differs from other workers only in having no sandbox.
+     *
+     * @param runners creates a runner for one task of the named owner; the runner must not load the task
+     */
+    public static WorkerNode simulate(WorkerConfig config, Function<String, TaskRunner> runners) throws PolicyProblem {
+        var node = new WorkerNode(
+                config,
+                config.profile(),
+                new SimulatedRuntime(runners),
+                null,
+                worker -> new TrackerPresence(config.network(), worker));
         node.begin();
         return node;
     }

@@ -23,6 +23,9 @@ import org.gridspace.benchmarks.run.BenchRun;
 import org.gridspace.benchmarks.run.ReleaseComparison;
 import org.gridspace.benchmarks.run.ReleaseComparison.CallCounts;
 import org.gridspace.benchmarks.run.UnpackedRelease;
+import org.gridspace.benchmarks.scale.MachineCapacity;
+import org.gridspace.benchmarks.scale.ScaleOptions;
+import org.gridspace.benchmarks.scale.ScaleRow;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.SpellingSuggester;
 import org.gridspace.console.program.MavenTools;
@@ -50,6 +53,9 @@ import picocli.CommandLine.Parameters;
                     + " a JDK thread pool (threads), Hazelcast 5.7.0 and Ignite"
                     + " 2.18.0, which are downloaded from your Maven repositories when needed, and Dask and Ray, if"
                     + " they are installed. One round of all task rows takes about a quarter of an hour.",
+            "The scale rows run only if they are named. They start many nodes in a few processes on loopback"
+                    + " addresses, with credentials and with a stand-in for the sandbox, and need Linux. One round"
+                    + " takes about three minutes for each number of nodes.",
             "Without --check, the exit code is 0 even if a server was unavailable."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
@@ -57,11 +63,12 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
     private static final int MAX_ROUNDS = 100;
     private static final int DEFAULT_ROUNDS = 3;
     private static final int DEFAULT_PAIRS = 10;
+    private static final List<Integer> DEFAULT_NODES = List.of(50, 200);
 
     @Parameters(
             paramLabel = "ROW",
             arity = "0..*",
-            description = "Benchmark rows to run, from the list below. Default: all.")
+            description = "Benchmark rows to run, from the list below. Default: all except the scale rows.")
     private List<String> rows = new ArrayList<>();
 
     @Option(
@@ -74,8 +81,8 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
             names = "--rounds",
             paramLabel = "N",
             description = "Number of measurement rounds, 1 to 100. Each round consists of 5 short runs per"
-                    + " server. For the task rows, it is one run on a newly started grid."
-                    + " Default: 1 with --quick, 10 with --against, otherwise 3.")
+                    + " server. For the task and scale rows, it is one run on a newly started grid."
+                    + " Default: 1 with --quick or a scale row, 10 with --against, otherwise 3.")
     private @Nullable Integer rounds;
 
     @Option(
@@ -108,6 +115,14 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
             description = "Number of tasks in the task rows, as a percentage of the full number, such as 10 or 0.5."
                     + " Default: 1 with --quick, otherwise 100.")
     private @Nullable Double size;
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            split = ",",
+            description = "Numbers of nodes in the scale rows, separated by commas. A number that does not fit on this"
+                    + " machine is refused. Default: 50,200.")
+    private List<Integer> nodes = new ArrayList<>();
 
     @Option(
             names = "--python",
@@ -149,7 +164,12 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
         if (maxEntries < 1) {
             throw UsageErrors.of("--max-entries " + maxEntries + ": must be at least 1");
         }
-        int times = rounds != null ? rounds : quick ? 1 : against != null ? DEFAULT_PAIRS : DEFAULT_ROUNDS;
+        boolean hasScaleRows = !ScaleRow.selectedBy(rows).isEmpty();
+        if (!hasScaleRows && !nodes.isEmpty()) {
+            throw UsageErrors.of("--nodes requires a scale row, as in `gridspace bench scale --nodes 50`");
+        }
+        int times =
+                rounds != null ? rounds : quick || hasScaleRows ? 1 : against != null ? DEFAULT_PAIRS : DEFAULT_ROUNDS;
         if (times < 1 || times > MAX_ROUNDS) {
             throw UsageErrors.of("--rounds " + times + ": must be between 1 and " + MAX_ROUNDS);
         }
@@ -166,8 +186,23 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
             throw UsageErrors.of("--size " + percent + ": must be greater than 0 and at most 100");
         }
         var tasks = new TaskOptions(percent, python, MavenTools::libraries);
-        var options = new BenchOptions(rows, scale, excludedSystems(), json, tasks);
+        var options = new BenchOptions(
+                rows, scale, excludedSystems(), json, tasks, hasScaleRows ? scaleOptions() : ScaleOptions.NONE);
         return code(new BenchRun(options, out(), this::progress).run());
+    }
+
+    private ScaleOptions scaleOptions() throws IOException {
+        var options = new ScaleOptions(nodes.isEmpty() ? DEFAULT_NODES : nodes, quick, SimulatedNodeMain.class);
+        for (int count : options.sizes()) {
+            if (count < ScaleOptions.MIN_NODES || count > ScaleOptions.MAX_NODES) {
+                throw UsageErrors.of("--nodes " + count + ": must be between " + ScaleOptions.MIN_NODES + " and "
+                        + ScaleOptions.MAX_NODES);
+            }
+            MachineCapacity.read().refusal(count).ifPresent(reason -> {
+                throw UsageErrors.of("--nodes " + count + ": " + reason);
+            });
+        }
+        return options;
     }
 
     private int code(boolean reached) {
@@ -209,6 +244,8 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
         BenchmarkRows.all().forEach(row -> titles.put(row.name(), row.title()));
         titles.put(TaskRow.ALL, "all task rows, which are the following");
         Stream.of(TaskRow.values()).forEach(row -> titles.put(row.text(), row.title()));
+        titles.put(ScaleRow.ALL, "all scale rows, which are the following");
+        Stream.of(ScaleRow.values()).forEach(row -> titles.put(row.text(), row.title()));
         return titles;
     }
 

@@ -27,8 +27,10 @@ import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
+import org.gridspace.policy.PolicyProblem;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
+import org.gridspace.server.net.LocalReplica;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.gridspace.tracker.authority.CertificateAuthority;
@@ -57,6 +59,7 @@ final class NodeServices implements AutoCloseable {
 
     private final Path home;
     private final Identity identity;
+    private final WorkerStarter workerStarter;
     private final @Nullable MemberCredentials keys;
     private final @Nullable CertificateAuthority authority;
     private final GridNetwork network;
@@ -78,13 +81,23 @@ final class NodeServices implements AutoCloseable {
     private List<Object> lastPublished = List.of();
     private boolean isPaused; // guarded by this
 
+    /** Starts the node's worker; see {@link WorkerNode#start(WorkerConfig, boolean)}. */
+    interface WorkerStarter {
+        WorkerNode start(WorkerConfig config, boolean isPaused) throws PolicyProblem, IOException;
+    }
+
     /**
      * Determines the address and network, but starts no services.
      *
      * @throws AddressRefused if an address in the configuration is not allowed
      */
     NodeServices(Path home, NodeConfig plan, Identity identity) throws IOException {
+        this(home, plan, identity, WorkerNode::start);
+    }
+
+    NodeServices(Path home, NodeConfig plan, Identity identity, WorkerStarter workerStarter) throws IOException {
         this.home = home;
+        this.workerStarter = workerStarter;
         this.identity = identity;
         keys = identity.credentials();
         authority = keys == null ? null : CertificateAuthority.of(keys).orElse(null);
@@ -188,7 +201,7 @@ final class NodeServices implements AutoCloseable {
         WorkerConfig config = wanted == null || !mayRunTasks() ? null : overrides.limit(wanted.apply(network));
         worker.reconcile(
                 config == null ? null : List.of(config, Node.stamp(config.policy())),
-                () -> workerMetrics.count(WorkerNode.start(Objects.requireNonNull(config), isPaused())));
+                () -> workerMetrics.count(workerStarter.start(Objects.requireNonNull(config), isPaused())));
         synchronized (this) {
             pause(isPaused);
         }
@@ -203,7 +216,7 @@ final class NodeServices implements AutoCloseable {
         scrape.set(Metric.NODE_FAILED_SERVICES, serviceProblems().count());
     }
 
-    private Stream<String> serviceProblems() {
+    Stream<String> serviceProblems() {
         return Stream.of(tracker, relay, space, relayConnection, check, worker, metrics)
                 .map(SupervisedService::problem)
                 .filter(problem -> !problem.isEmpty());
@@ -354,6 +367,11 @@ final class NodeServices implements AutoCloseable {
     /** Returns the number of tasks that the worker has completed. */
     long completedTasks() {
         return worker.running().map(its -> its.stats().done()).orElse(0L);
+    }
+
+    /** Returns the replicas that the node's host serves. */
+    List<LocalReplica> localReplicas() {
+        return space.running().map(SpaceHost::localReplicas).orElse(List.of());
     }
 
     /** Returns the address at which members reach this node. */

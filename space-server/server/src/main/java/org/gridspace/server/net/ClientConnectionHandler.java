@@ -230,6 +230,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
         }
         longAdmitted = false;
         for (Request request : RequestCodec.read(frame)) {
+            loop.countRequest();
             attachment.handle(request);
         }
         return true;

@@ -18,4 +18,7 @@ public interface LocalReplica {
      * completes if the replica is closed.
      */
     CompletableFuture<Optional<Answer.Figures>> figures();
+
+    /** Returns the number of requests that clients have sent to this replica. The future fails if the replica is closed. */
+    CompletableFuture<Long> requests();
 }

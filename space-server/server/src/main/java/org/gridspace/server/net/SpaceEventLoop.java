@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.insight.Answer;
@@ -64,6 +65,7 @@ final class SpaceEventLoop implements LocalReplica {
 
     private long warningsSinceNanos = System.nanoTime();
     private long warnings;
+    private long requests;
     private List<ClientConnectionHandler> dirty = new ArrayList<>();
     private final Set<ChunkConnectionHandler> chunkConnections = new HashSet<>();
     private volatile List<ReplicaEndpoint> places = List.of();
@@ -137,8 +139,21 @@ final class SpaceEventLoop implements LocalReplica {
 
     @Override
     public CompletableFuture<Optional<Answer.Figures>> figures() {
+        return ask(service::figures);
+    }
+
+    @Override
+    public CompletableFuture<Long> requests() {
+        return ask(() -> requests);
+    }
+
+    void countRequest() {
+        requests++;
+    }
+
+    private <T> CompletableFuture<T> ask(Supplier<T> question) {
         try {
-            return CompletableFuture.supplyAsync(service::figures, this::execute);
+            return CompletableFuture.supplyAsync(question, this::execute);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -65,7 +65,31 @@ public enum MeasuredQuantity {
     /** The maximum growth of the server's heap, in MB. */
     GROWTH("heap MB", false),
     /** Server heap usage per entry, in bytes. */
-    HEAP("B/entry", false);
+    HEAP("B/entry", false),
+    /** The connections that were open at the end of a period or were opened during it, per node. */
+    NODE_CONNECTIONS("connections/node", false),
+    /** Threads per node. */
+    NODE_THREADS("threads/node", false),
+    /** The bytes per second that the nodes and the tracker send, per node. */
+    NODE_TRAFFIC("B/s per node", false),
+    /** The threads of the tracker's process. */
+    TRACKER_THREADS("tracker threads", false),
+    /** The bytes per second that the tracker sends and receives, per node. */
+    TRACKER_TRAFFIC("tracker B/s per node", false),
+    /** The most connections that the tracker accepts in a second. */
+    TRACKER_PEAK("tracker peak connections/s", false),
+    /** Requests to the job's space per task. */
+    TASK_REQUESTS("requests/task", false),
+    /** The bytes that all processes send per task. */
+    TASK_BYTES("B/task", false),
+    /** The workers that connect to the space of a job. */
+    WOKEN_WORKERS("workers woken", false),
+    /** Time from the start of a job until it uses 90 percent of the slots, in seconds. */
+    FILL_TIME("s to 90 % of the slots", false),
+    /** The largest deviation of an owner's share from an equal share, as a percentage of the latter. */
+    SHARE_ERROR("% off a fair share", false),
+    /** Time from the restart of a tracker until it lists all members, in seconds. */
+    RECOVERY_TIME("s until all are back", false);
 
     private final String text;
     private final boolean higherIsBetter;

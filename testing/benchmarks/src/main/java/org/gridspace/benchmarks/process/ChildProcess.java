@@ -96,6 +96,11 @@ public final class ChildProcess implements AutoCloseable {
         process.destroyForcibly().waitFor();
     }
 
+    /** Kills the process without waiting for it to exit. May be called by any thread. */
+    public void beginKill() {
+        process.destroyForcibly();
+    }
+
     /** Stops the process by closing its standard input, and kills it if it has not exited after five seconds. */
     @Override
     public void close() {

@@ -25,6 +25,8 @@ import org.gridspace.benchmarks.report.ReportTable;
 import org.gridspace.benchmarks.row.BenchmarkRow;
 import org.gridspace.benchmarks.row.BenchmarkRows;
 import org.gridspace.benchmarks.row.RowRunner;
+import org.gridspace.benchmarks.scale.ScaleBenchmark;
+import org.gridspace.benchmarks.scale.ScaleRow;
 
 /**
  * Runs the selected benchmarks one after another. Each benchmark of a space starts and stops its own servers and
@@ -60,6 +62,20 @@ public final class BenchRun {
             targets.addAll(row.targets(options.scale()));
             save(results, targets);
         }
+        boolean isComplete = true;
+        List<ScaleRow> scaleRows = ScaleRow.selectedBy(options.rows());
+        if (!scaleRows.isEmpty()) {
+            List<PerformanceTarget> scaleTargets = scaleRows.stream()
+                    .flatMap(row -> row.targets(options.nodes().sizes()).stream())
+                    .toList();
+            BenchmarkResults measured = new ScaleBenchmark(options.nodes(), progress)
+                    .run(scaleRows, options.scale().rounds());
+            print(ScaleRow.ALL, measured, scaleTargets, ReportTable.Ratios.TO_EVERY_PEER);
+            results.addAll(measured);
+            targets.addAll(scaleTargets);
+            save(results, targets);
+            isComplete = !measured.hasFailed(PeerName.GRIDSPACE);
+        }
         List<TaskRow> taskRows = TaskRow.selectedBy(options.rows());
         if (!taskRows.isEmpty()) {
             List<PerformanceTarget> taskTargets =
@@ -76,7 +92,8 @@ public final class BenchRun {
                 return false; // even if other rounds have met the targets
             }
         }
-        return targets.stream().allMatch(target -> target.verdict(results) == PerformanceTarget.Verdict.MET);
+        return isComplete
+                && targets.stream().allMatch(target -> target.verdict(results) == PerformanceTarget.Verdict.MET);
     }
 
     private void save(BenchmarkResults results, List<PerformanceTarget> targets) throws IOException {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.gridspace.benchmarks.grid.TaskOptions;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.row.WorkloadScale;
+import org.gridspace.benchmarks.scale.ScaleOptions;
 import org.gridspace.testkit.BuiltDistribution;
 import org.gridspace.testkit.ShortLivedJvm;
 import org.junit.jupiter.api.Tag;
@@ -106,7 +107,8 @@ class BenchRunIT {
             var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
             int exitCode = 1;
             try {
-                var options = new BenchOptions(List.of(args[0]), scale, without, null, TaskOptions.NONE);
+                var options =
+                        new BenchOptions(List.of(args[0]), scale, without, null, TaskOptions.NONE, ScaleOptions.NONE);
                 boolean reached = new BenchRun(options, new PrintWriter(text), line -> {}).run();
                 out.println(text);
                 assertThat(reached)

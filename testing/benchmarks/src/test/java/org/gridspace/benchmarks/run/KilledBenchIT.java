@@ -13,6 +13,7 @@ import org.gridspace.benchmarks.grid.TaskOptions;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.row.WorkloadScale;
+import org.gridspace.benchmarks.scale.ScaleOptions;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a benchmark's servers and clients exit by themselves when the benchmark is killed. */
@@ -30,7 +31,8 @@ class KilledBenchIT {
         public static void main(String[] args) throws Exception {
             var without = EnumSet.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT);
             new BenchRun(
-                            new BenchOptions(List.of("write-take"), LONG, without, null, TaskOptions.NONE),
+                            new BenchOptions(
+                                    List.of("write-take"), LONG, without, null, TaskOptions.NONE, ScaleOptions.NONE),
                             new PrintWriter(new StringWriter()),
                             line -> {})
                     .run();
