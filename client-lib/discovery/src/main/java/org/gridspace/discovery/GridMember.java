@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import net.jini.admin.JoinAdmin;
 import net.jini.core.entry.Entry;
@@ -239,22 +240,30 @@ public final class GridMember implements AutoCloseable {
     public synchronized void replace(MemberInfo info, Object proxy, Map<UUID, Object> services) {
         requireSerializable(proxy);
         services.values().forEach(GridMember::requireSerializable);
-        var before = new Name(name);
-        name = info.name();
-        var self = new FoundMember(search.gossip().describe(info, search.given()), since);
-        search.gossip().replaced(self);
-        join.replace(
-                proxy,
-                attributes -> Stream.concat(
-                                Arrays.stream(attributes).filter(old -> !(old instanceof Peer) && !old.equals(before)),
-                                Stream.of(new Name(info.name()), self.peer()))
-                        .toArray(Entry[]::new));
+        join.replace(proxy, adopt(info));
         services.forEach((id, service) -> {
             RegistrationKeeper companion = companions.get(id);
             if (companion != null) {
                 companion.replace(service, attributes -> new Entry[] {new Name(info.name())});
             }
         });
+    }
+
+    /** Like {@link #replace}, but keeps the proxies and the name. The member need not register again for this. */
+    public synchronized void describe(MemberInfo info) {
+        join.change(adopt(info));
+    }
+
+    /** Passes a new description to the gossip, and returns the change of the registered attributes. */
+    private UnaryOperator<Entry[]> adopt(MemberInfo info) {
+        var before = new Name(name);
+        name = info.name();
+        var self = new FoundMember(search.gossip().describe(info, search.given()), since);
+        search.gossip().replaced(self);
+        return attributes -> Stream.concat(
+                        Arrays.stream(attributes).filter(old -> !(old instanceof Peer) && !old.equals(before)),
+                        Stream.of(new Name(info.name()), self.peer()))
+                .toArray(Entry[]::new);
     }
 
     /**

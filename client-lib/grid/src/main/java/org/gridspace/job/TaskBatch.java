@@ -37,11 +37,18 @@ public final class TaskBatch {
 
     private static final int HEADER_BYTES = 3 * Character.BYTES;
 
+    private static final String QUEUE_PREFIX = "split ";
+
     private TaskBatch() {}
 
     /** Returns the queue in which a worker waits for the running task of a batch that it has split. */
     public static String continuationQueue(QueuedTaskEntry batch) {
-        return "split " + batch.attempt;
+        return QUEUE_PREFIX + batch.attempt;
+    }
+
+    /** Returns whether a queue is a {@link #continuationQueue}. */
+    public static boolean isContinuationQueue(String queue) {
+        return queue.startsWith(QUEUE_PREFIX);
     }
 
     /** Encodes arrays of at most {@link #MAX_ITEM_BYTES} bytes each. */

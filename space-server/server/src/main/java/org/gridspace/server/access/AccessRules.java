@@ -187,7 +187,7 @@ public record AccessRules(String text, List<Rule> rules) {
      * several lines apply, the highest limit wins.
      */
     public long limitFor(ResourceLimit limit, Member member, String space) {
-        long byRole = limitFor(limit, rule -> rule.isFor(member, space), limit.memberDefault());
+        long byRole = limitFor(limit, rule -> rule.isFor(member, space), limit.memberDefault(member));
         return limitFor(limit, rule -> rule.who.equals(member.name()) && rule.appliesTo(space), byRole);
     }
 

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gridspace.common.ByteSizes;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
 
 /**
  * A resource that a space limits per member and for all members together. In the access rules, a limit is written as
@@ -37,6 +39,7 @@ public enum ResourceLimit {
     private static final Pattern AMOUNT = Pattern.compile("(\\d{1,15})(?:([kmg])i?b?)?");
 
     private static final int TOTAL_DEFAULT_FACTOR = 4;
+    private static final int FLEET_FACTOR = 3;
 
     private final long memberDefault;
 
@@ -44,9 +47,14 @@ public enum ResourceLimit {
         this.memberDefault = memberDefault;
     }
 
-    /** Returns the limit per member if no rule sets one. */
-    long memberDefault() {
-        return memberDefault;
+    /** Returns whether a member's certificate may be shared by a thousand workers. That of a lender may not. */
+    public static boolean mayBeFleet(Member member) {
+        return member.roles().contains(Role.WORKER) || member.serves();
+    }
+
+    /** Returns a member's limit if no rule sets one. */
+    long memberDefault(Member member) {
+        return this == CONNECTIONS && mayBeFleet(member) ? FLEET_FACTOR * memberDefault : memberDefault;
     }
 
     /** Returns the limit for all members together if no rule sets one. */

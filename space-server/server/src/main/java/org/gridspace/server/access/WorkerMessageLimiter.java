@@ -12,10 +12,12 @@ final class WorkerMessageLimiter {
     static final int MAX_BYTES = 8 << 10;
     static final long MAX_LEASE_MILLIS = 30_000;
 
-    /** A member may have hundreds of workers, each of which writes an offer per job every second. */
     static final int MAX_PER_JOB = 2_000;
 
     static final int MAX_PER_MEMBER = 8_000;
+
+    /** Raises both limits for a thousand workers, each of which may write an offer per job every second. */
+    private static final int FLEET_FACTOR = 8;
 
     private final LeasedWriteCounter messages;
 
@@ -37,12 +39,13 @@ final class WorkerMessageLimiter {
                     "it must name a job, contain valid values of at most " + MAX_BYTES
                             + " bytes, and have a lease of at most " + MAX_LEASE_MILLIS + " ms");
         }
-        if (!messages.tryAdd(caller.member(), job, leaseMillis, MAX_PER_JOB, MAX_PER_MEMBER)) {
+        int factor = ResourceLimit.mayBeFleet(caller.member()) ? FLEET_FACTOR : 1;
+        if (!messages.tryAdd(caller.member(), job, leaseMillis, factor * MAX_PER_JOB, factor * MAX_PER_MEMBER)) {
             throw new AccessRefusedException(
                     Refusal.LIMIT,
                     caller.member()
                             + " has written too many offers to run tasks and requests for job keys; the limits are "
-                            + MAX_PER_JOB + " per job and " + MAX_PER_MEMBER
+                            + factor * MAX_PER_JOB + " per job and " + factor * MAX_PER_MEMBER
                             + " in total. Try again when their leases have expired");
         }
     }

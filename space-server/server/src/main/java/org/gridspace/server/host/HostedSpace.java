@@ -53,6 +53,7 @@ final class HostedSpace implements AutoCloseable {
         try {
             SpaceServer server = starter.start(registration);
             control.control().attach(server);
+            server.watchDemand(registration.demandSubscriber());
             SpaceAddress listening = server.address();
             var address =
                     new SpaceAddress(network.advertisedHost(), listening.port(), listening.spaceId(), listening.name());

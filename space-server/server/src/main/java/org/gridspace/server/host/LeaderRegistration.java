@@ -27,7 +27,9 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.JeriReference;
 import org.gridspace.discovery.Marks;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.keys.MemberCredentials;
+import org.gridspace.server.demand.DemandMonitor;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.service.LeadershipListener;
 import org.gridspace.vocabulary.HostPort;
@@ -61,6 +63,7 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
     private @Nullable SpaceAddress address;
     private @Nullable NameConflictResolver names;
     private @Nullable HostPort relayed;
+    private @Nullable SpaceDemand demand; // null until it is known in the current term
     private List<CommandLog.Member> replicas = List.of();
 
     /**
@@ -150,7 +153,7 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
 
     private void join() {
         SpaceAddress endpoint = address;
-        if (member != null || endpoint == null || !open) {
+        if (member != null || endpoint == null || !open || demand == null) {
             return;
         }
         GridMember now = GridMember.join(
@@ -169,6 +172,9 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
         if (!endpoint.replicas().isEmpty()) {
             all.put("replicas", Integer.toString(1 + endpoint.replicas().size()));
         }
+        if (demand != null) {
+            all.put(SpaceDemand.ATTRIBUTE, demand.text());
+        }
         String listening = HostPort.text(endpoint.host(), endpoint.port());
         MemberCredentials keys = network.identity().credentials();
         if (relayed != null && keys != null) {
@@ -185,6 +191,22 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
             SpaceAddress own = address;
             relayed = own != null && endpoint.equals(new HostPort(own.host(), own.port())) ? null : endpoint;
         });
+    }
+
+    /** Returns the receiver of the space's demand. The space is not registered before its demand is known. */
+    DemandMonitor.Subscriber demandSubscriber() {
+        return new DemandMonitor.Subscriber(network.identity().credentials(), this::execute, this::publish);
+    }
+
+    private void publish(SpaceDemand now) {
+        demand = now;
+        GridMember present = member;
+        SpaceAddress endpoint = address;
+        if (present == null) {
+            join();
+        } else if (endpoint != null) {
+            present.describe(info(endpoint));
+        }
     }
 
     /** Adds or replaces advertised attributes. An empty value removes the attribute. */
@@ -289,6 +311,7 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
     private void abandonRegistration() {
         GridMember left = member;
         member = null;
+        demand = null;
         control.control().deactivate();
         if (left != null) {
             left.abandon();

@@ -179,7 +179,7 @@ final class ConnectionAuthenticator implements AutoCloseable {
      */
     private void count(Member member, Channel channel) throws IOException {
         Set<Channel> its = admitted.computeIfAbsent(member.name(), name -> ConcurrentHashMap.newKeySet());
-        if (its.size() >= limits.connectionsPerMember()) {
+        if (its.size() >= limits.connectionsOf(member)) {
             throw new IOException(member + " has reached its limit of " + its.size() + " connections");
         }
         channel.attr(MEMBER).set(member);

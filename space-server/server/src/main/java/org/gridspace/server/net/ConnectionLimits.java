@@ -1,6 +1,8 @@
 package org.gridspace.server.net;
 
 import java.time.Duration;
+import org.gridspace.keys.Member;
+import org.gridspace.server.access.ResourceLimit;
 
 /**
  * The connection limits of a space server.
@@ -13,9 +15,16 @@ public record ConnectionLimits(int connections, Duration handshake, int unsentBy
     /** Maximum number of unauthenticated connections, and also of connections without a session. */
     static final int MAX_PENDING = 1024;
 
-    /** Returns the maximum number of connections per member in a secured grid, which is a quarter of the total. */
+    private static final int MAX_PER_MEMBER = 1024;
+
+    /** Returns the maximum number of connections of a user or a lender: a quarter of the total, at most 1,024. */
     public int connectionsPerMember() {
-        return Math.max(1, connections / 4);
+        return Math.max(1, Math.min(MAX_PER_MEMBER, connections / 4));
+    }
+
+    /** Returns a member's maximum number of connections. A fleet of workers may use three quarters of the total. */
+    public int connectionsOf(Member member) {
+        return ResourceLimit.mayBeFleet(member) ? Math.max(1, connections / 4 * 3) : connectionsPerMember();
     }
 
     /**
@@ -26,8 +35,8 @@ public record ConnectionLimits(int connections, Duration handshake, int unsentBy
         return Math.max(48L << 20, Runtime.getRuntime().maxMemory() / 8);
     }
 
-    /** Returns the default limits: 4096 connections, 10 s for the handshake and 64 MiB of unsent replies. */
+    /** Returns the default limits: 16,384 connections, 10 s for the handshake and 64 MiB of unsent replies. */
     public static ConnectionLimits standard() {
-        return new ConnectionLimits(4096, Duration.ofSeconds(10), 64 << 20);
+        return new ConnectionLimits(16_384, Duration.ofSeconds(10), 64 << 20);
     }
 }

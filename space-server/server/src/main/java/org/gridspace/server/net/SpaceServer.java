@@ -33,6 +33,7 @@ import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.chunk.ChunkService;
 import org.gridspace.server.delivery.DirectEventDelivery;
+import org.gridspace.server.demand.DemandMonitor;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.MemoryLog;
@@ -266,6 +267,11 @@ public final class SpaceServer implements AutoCloseable {
     /** Returns the replicas that are served at this server's port, including its own. */
     public List<LocalReplica> replicas() {
         return loop.registry().replicas();
+    }
+
+    /** Reports the space's demand for workers whenever this replica is the leader. Replaces an earlier subscriber. */
+    public void watchDemand(DemandMonitor.Subscriber subscriber) {
+        group.next().execute(() -> loop.service().watchDemand(subscriber));
     }
 
     /** Returns the gateway for JERI calls at the same port. */

@@ -16,6 +16,7 @@ import org.gridspace.keys.Member;
 import org.gridspace.server.access.RequestAuthorizer;
 import org.gridspace.server.access.Right;
 import org.gridspace.server.access.SpaceAccessControl;
+import org.gridspace.server.demand.DemandMonitor;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.SpaceUsage;
@@ -78,6 +79,9 @@ public final class SpaceService {
     private @Nullable Consumer<Completions.Adoption> adopter;
     private final List<Completions.Event> eventsWhileAttaching = new ArrayList<>();
     private boolean attaching;
+    private DemandMonitor.@Nullable Subscriber demandSubscriber;
+    private @Nullable DemandMonitor demand;
+
     private final SpaceAccessControl permits;
     private QuotaEnforcer quotas;
 
@@ -190,6 +194,21 @@ public final class SpaceService {
         redeliver();
     }
 
+    /** Reports the space's demand for workers whenever this replica serves clients. Replaces an earlier subscriber. */
+    public void watchDemand(DemandMonitor.Subscriber subscriber) {
+        demandSubscriber = subscriber;
+        restartDemandMonitor(open);
+    }
+
+    private void restartDemandMonitor(boolean isWanted) {
+        if (demand != null) {
+            demand.close();
+        }
+        demand = isWanted && demandSubscriber != null
+                ? new DemandMonitor(engine, timer::schedule, () -> System.nanoTime() / 1_000_000, demandSubscriber)
+                : null;
+    }
+
     private void redeliver() {
         if (open) {
             effectHandler.takeOver(engine.preparedManagers());
@@ -244,6 +263,7 @@ public final class SpaceService {
     /** Stops the timer and closes the log. */
     public void close() {
         disarm();
+        restartDemandMonitor(false);
         log.close();
     }
 
@@ -392,6 +412,7 @@ public final class SpaceService {
     private void open() {
         open = true;
         leadershipListener.opened();
+        restartDemandMonitor(true);
         redeliver();
         arm();
     }
@@ -404,6 +425,7 @@ public final class SpaceService {
         disarm();
         attached.clear();
         quotas.end();
+        restartDemandMonitor(false);
         if (open) {
             open = false;
             leadershipListener.closed();
@@ -430,6 +452,9 @@ public final class SpaceService {
         }
         if (open) {
             arm();
+        }
+        if (demand != null) {
+            demand.onApplied();
         }
         return outcome;
     }

@@ -37,6 +37,10 @@ final class KeyedSpace {
         return server.address();
     }
 
+    SpaceServer server() {
+        return server;
+    }
+
     SpaceClient admin() {
         return admin;
     }

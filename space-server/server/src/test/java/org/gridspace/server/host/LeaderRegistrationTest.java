@@ -9,8 +9,10 @@ import java.util.UUID;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.Marks;
+import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Identity;
+import org.gridspace.server.demand.DemandMonitor;
 import org.gridspace.server.log.CommandLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +53,8 @@ class LeaderRegistrationTest {
         registration.members(
                 List.of(new CommandLog.Member(HERE, 4711, true), new CommandLog.Member(HERE, 4712, false)));
         registration.opened();
+        DemandMonitor.Subscriber demand = registration.demandSubscriber();
+        demand.executor().execute(() -> demand.listener().accept(SpaceDemand.NONE));
 
         assertThat(registration.awaitRegistered(Duration.ofMillis(300))).isFalse();
     }

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import net.jini.lookup.entry.Name;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.server.replication.Durability;
 import org.gridspace.testkit.LiveDirectoryReader;
 import org.gridspace.tracker.TrackerConfig;
@@ -81,6 +83,29 @@ class RestartedReplicaTest {
             start(follower, 1);
 
             assertThat(logContains(follower, "missed by " + follower)).isTrue();
+        }
+    }
+
+    @Test
+    void demand_afterTheLeaderHasStopped_isPublishedByTheNextLeader() throws Exception {
+        start("second", 1);
+        start("third", 1);
+        SpaceHost leader = start("trio", 3);
+        await().atMost(SOON).until(() -> leader.otherReplicaHosts().size() == 2);
+        DemandRegistrationTest.submit(leader, 3);
+        await().atMost(SOON)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> logContains("second", "last task") && logContains("third", "last task"));
+
+        hosts.remove("trio").close();
+
+        try (GridDiscovery discovery = GridDiscovery.open(GridNetwork.loopback(tracker.address()))) {
+            await().atMost(SOON)
+                    .until(() -> DemandRegistrationTest.registration(discovery, "trio")
+                            .filter(space -> !space.address().endsWith(":" + leader.address().port()))
+                            .flatMap(SpaceDemand::of)
+                            .filter(demand -> demand.waiting() == 4)
+                            .isPresent());
         }
     }
 }
