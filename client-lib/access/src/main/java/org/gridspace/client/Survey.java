@@ -5,7 +5,9 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.session.EventReceiver;
 import org.gridspace.entry.PackedEntry;
@@ -71,16 +73,22 @@ public final class Survey {
     }
 
     /**
-     * Runs {@code written} whenever a matching entry becomes visible, until the returned lease is cancelled.
+     * Passes each matching entry that becomes visible to {@code written}, until the returned lease is cancelled.
+     * Entries that this process cannot unpack are skipped.
      *
      * @param ended is run if no more events can be delivered
      */
-    public CompletableFuture<SpaceLease> watch(
-            Collection<? extends Query<?>> queries, Runnable written, Runnable ended) {
+    public <T> CompletableFuture<SpaceLease> watch(
+            Collection<? extends Query<? extends T>> queries, Consumer<T> written, Runnable ended) {
+        QuerySet<T> wanted = QuerySet.of(queries);
         var receiver = new EventReceiver() {
             @Override
             public void receive(long registration, long number, boolean visibility, @Nullable PackedEntry entry) {
-                written.run();
+                try {
+                    written.accept(wanted.unpack(Objects.requireNonNull(entry)));
+                } catch (EntryUnusable e) {
+                    LOG.log(Level.DEBUG, "skipping an event, because this process cannot unpack its entry", e);
+                }
             }
 
             @Override
@@ -89,7 +97,7 @@ public final class Survey {
             }
         };
         return client.registerPacked(
-                        EventKind.VISIBLE, QuerySet.<Object>of(queries).templates(), Long.MAX_VALUE, receiver, 0)
+                        EventKind.VISIBLE, wanted.templates(), Long.MAX_VALUE, receiver, 0)
                 .thenApply(AcceptedEventRegistration::lease);
     }
 }

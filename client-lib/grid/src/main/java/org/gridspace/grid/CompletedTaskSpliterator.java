@@ -7,9 +7,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,22 +23,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompletedTaskSpliterator<T extends @Nullable Object>
         extends Spliterators.AbstractSpliterator<GridFuture<T>> {
-    private static final int MAX_PENDING = JobLifecycle.MAX_UNFINISHED;
+    private static final long WINDOW_CHECK_SECONDS = 1;
 
     private final Spliterator<? extends Callable<T>> tasks;
     private final Function<Callable<T>, TaskFuture<T>> submission;
     private final Set<TaskFuture<T>> pending = ConcurrentHashMap.newKeySet();
     private final LinkedBlockingQueue<TaskFuture<T>> done = new LinkedBlockingQueue<>();
     private final AtomicLong unsubmitted;
+    private final IntSupplier window;
+
+    /** Creates a spliterator whose window never grows. */
+    CompletedTaskSpliterator(
+            Spliterator<? extends Callable<T>> tasks, Function<Callable<T>, TaskFuture<T>> submission) {
+        this(tasks, submission, () -> TaskWindow.MIN_TASKS);
+    }
 
     /**
      * Creates a spliterator that has not submitted any task yet.
      *
      * @param submission submits a task and returns its future
+     * @param window see {@link JobLifecycle#widenWindow}
      */
     CompletedTaskSpliterator(
-            Spliterator<? extends Callable<T>> tasks, Function<Callable<T>, TaskFuture<T>> submission) {
+            Spliterator<? extends Callable<T>> tasks, Function<Callable<T>, TaskFuture<T>> submission, IntSupplier window) {
         super(tasks.estimateSize(), NONNULL);
+        this.window = window;
         this.tasks = tasks;
         this.submission = submission;
         this.unsubmitted = new AtomicLong(tasks.getExactSizeIfKnown());
@@ -64,7 +75,7 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
     }
 
     private boolean submitOne() {
-        if (pending.size() >= MAX_PENDING) {
+        if (pending.size() >= TaskWindow.MIN_TASKS && pending.size() >= window.getAsInt()) {
             return false;
         }
         boolean hasSubmitted = tasks.tryAdvance(task -> {
@@ -76,9 +87,10 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
         return hasSubmitted;
     }
 
-    private TaskFuture<T> await() {
+    /** May return null after a while, because a full window may have grown. */
+    private @Nullable TaskFuture<T> await() {
         try {
-            return done.take();
+            return pending.size() < TaskWindow.MIN_TASKS ? done.take() : done.poll(WINDOW_CHECK_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             cancel();
             Thread.currentThread().interrupt();

@@ -108,7 +108,7 @@ final class ConnectedGrid implements HostedGrid {
                 null,
                 true,
                 0,
-                parallelism + JobLifecycle.MAX_UNFINISHED,
+                parallelism + TaskWindow.MIN_TASKS,
                 1,
                 null,
                 1,

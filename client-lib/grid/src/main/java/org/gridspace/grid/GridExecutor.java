@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * task is stopped together with the process in which it runs.
  *
  * <p>{@link #submit} returns without waiting for the space to acknowledge the task. It blocks while 10,000 tasks of the
- * job are unfinished or 16 MiB are in transit to the space, which slows down a program that submits faster than the
- * grid can work.
+ * job (more in a large grid) are unfinished or 16 MiB are in transit to the space, which slows down a program that
+ * submits faster than the grid can work.
  *
  * <p>After {@link #shutdown}, the JVM does not exit by itself until the submitted tasks have finished. An executor that
  * is never shut down does not keep the JVM running. When the JVM exits, unfinished tasks are cancelled. If the process

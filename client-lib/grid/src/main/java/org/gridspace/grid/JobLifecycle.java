@@ -16,12 +16,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class JobLifecycle {
-    /**
-     * Maximum number of unfinished tasks. This bounds the memory of a master that submits faster than the grid works,
-     * and leaves capacity for other jobs.
-     */
-    static final int MAX_UNFINISHED = 10_000;
-
     private enum State {
         OPEN,
         SHUT,
@@ -30,6 +24,7 @@ final class JobLifecycle {
     }
 
     private final String name;
+    private final TaskWindow window;
     private final Runnable onDrained;
     private final TaskCounters counters = new TaskCounters();
     private final JobStatistics statistics = new JobStatistics();
@@ -50,8 +45,9 @@ final class JobLifecycle {
      * @param onDrained called once, when the job is shut down and all tasks have finished; must eventually call
      *     {@link #ended}
      */
-    JobLifecycle(String name, Runnable onDrained) {
+    JobLifecycle(String name, TaskWindow window, Runnable onDrained) {
         this.name = name;
+        this.window = window;
         this.onDrained = onDrained;
     }
 
@@ -78,8 +74,7 @@ final class JobLifecycle {
     }
 
     /**
-     * Registers a task and assigns its number, blocking until fewer than {@value #MAX_UNFINISHED} tasks are
-     * unfinished.
+     * Registers a task and assigns its number, blocking until it fits into the job's {@link TaskWindow}.
      *
      * @throws RejectedExecutionException as for {@link #requireOpen}, or if the thread is interrupted while waiting;
      *     the interrupt status is preserved
@@ -88,7 +83,8 @@ final class JobLifecycle {
         lock.lock();
         try {
             requireOpen();
-            while (admitted >= MAX_UNFINISHED) {
+            while (admitted >= window.size()) {
+                window.onFull(this::wakeSubmitters);
                 notFull.await();
                 requireOpen();
             }
@@ -101,10 +97,25 @@ final class JobLifecycle {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RejectedExecutionException(
-                    "interrupted while waiting to submit: " + MAX_UNFINISHED + " tasks are already unfinished", e);
+                    "interrupted while waiting to submit: " + admitted + " tasks are already unfinished", e);
         } finally {
             lock.unlock();
         }
+    }
+
+    private void wakeSubmitters() {
+        lock.lock();
+        try {
+            notFull.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the size of the window to a caller that limits its own submissions by it, and has reached that limit. */
+    int widenWindow() {
+        window.onFull(this::wakeSubmitters);
+        return window.size();
     }
 
     /** Returns the reason that was given to {@link #abort}, or null if the job has not been aborted. */

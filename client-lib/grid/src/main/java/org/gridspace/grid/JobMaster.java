@@ -75,7 +75,7 @@ final class JobMaster {
         this.name = name;
         this.options = session.workerMonitor() == null ? withoutNeeds(wanted) : wanted;
         this.trusted = new TrustedWorkers(session, job, options.trust());
-        this.lifecycle = new JobLifecycle(name, this::cleanUp);
+        this.lifecycle = new JobLifecycle(name, window(session), this::cleanUp);
         this.outage = new SpaceOutage(client, this::onOutage);
         this.context =
                 new JobContext(job, name, options, session, trusted, lifecycle, outage, StatusLine.onStandardError());
@@ -102,6 +102,18 @@ final class JobMaster {
         this.tasks = new JobTasks(context, dispatcher, outcomes);
         var parts = new JobRecovery.Parts(sender, dispatcher, tasks, reader, heap, state);
         this.recovery = new JobRecovery(context, connection, parts, this::abort);
+    }
+
+    private static TaskWindow window(GridContext session) {
+        WorkerAvailabilityMonitor workers = session.workerMonitor();
+        return workers == null
+                ? TaskWindow.fixed()
+                : new TaskWindow(workers::slots, count -> DaemonThreads.start("gridspace-count-slots", count));
+    }
+
+    /** See {@link JobLifecycle#widenWindow}. */
+    int widenWindow() {
+        return lifecycle.widenWindow();
     }
 
     private void onOutage(SpaceLink broken) {
@@ -154,7 +166,7 @@ final class JobMaster {
 
     /** Describes this job to a mapping. */
     MapJobContext mapTarget(MapJobContext.Submitter submitter) {
-        return new MapJobContext(submitter, options.scheduling(), context.statusLine(), true);
+        return new MapJobContext(submitter, options.scheduling(), context.statusLine(), true, this::widenWindow);
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import java.util.function.IntSupplier;
 import org.gridspace.job.Scheduling;
 import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param scheduling the job's scheduling options
  * @param line the terminal line that shows the progress bar
  * @param serializes whether the elements are known to be sent to another process, so that their size matters
+ * @param window see {@link JobLifecycle#widenWindow}
  */
-record MapJobContext(Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes) {
+record MapJobContext(Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes, IntSupplier window) {
+    /** Creates a target whose window never grows. */
+    MapJobContext(Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes) {
+        this(submitter, scheduling, line, serializes, () -> TaskWindow.MIN_TASKS);
+    }
+
     /** Submits a batch as a task. */
     @FunctionalInterface
     interface Submitter {

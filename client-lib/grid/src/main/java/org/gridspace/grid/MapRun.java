@@ -124,6 +124,7 @@ final class MapRun implements AutoCloseable {
     /** Submits batches for a limited time. Returns whether the time ran out, so that there may be room for more. */
     private boolean submitSome() {
         long startNanos = System.nanoTime();
+        window.fitTo(target.window());
         while (hasRoom()) {
             boolean isFixed = plan.batchSize() > 0;
             ElementSlice slice =

@@ -1,5 +1,7 @@
 package org.gridspace.grid;
 
+import java.util.function.IntSupplier;
+
 /**
  * Chooses how many batches of a {@code map} call may be in flight at once, without knowing the grid's size. This limit
  * grows while batches start immediately, and shrinks while they wait a long time for a worker. It settles at 1.5 to 3
@@ -7,7 +9,11 @@ package org.gridspace.grid;
  */
 final class MapWindow {
     static final int MIN = 8;
+
+    /** The maximum size, unless the grid is {@linkplain #fitTo large}. */
     static final int MAX = 4_096;
+
+    private static final int BATCHES_PER_SLOT = 4;
 
     /** The limit of widening by batches that do not report their running time. */
     private static final int MAX_UNTIMED = 256;
@@ -25,7 +31,8 @@ final class MapWindow {
     private static final long UNKNOWN_RESULT_BYTES = 16 << 20;
 
     private double size = MIN;
-    private long maxBySilence = MAX;
+    private int max = MAX;
+    private long maxBySilence = Long.MAX_VALUE;
     private long latencyNanos = MAX_LATENCY_NANOS;
     private long lastRanNanos;
     private long silentNanos;
@@ -33,12 +40,19 @@ final class MapWindow {
     /** Returns a window whose results fit into the given memory while their size is still unknown. */
     static MapWindow ofStream(long maxBytes) {
         var window = new MapWindow();
-        window.maxBySilence = Math.max(MIN, Math.min(MAX, maxBytes / UNKNOWN_RESULT_BYTES));
+        window.maxBySilence = Math.max(MIN, maxBytes / UNKNOWN_RESULT_BYTES);
         return window;
     }
 
     int size() {
         return (int) size;
+    }
+
+    /** Raises the maximum, once it has been reached, according to the size of the job's {@link TaskWindow}. */
+    void fitTo(IntSupplier taskWindow) {
+        if (size >= max) {
+            max = Math.max(max, taskWindow.getAsInt() / TaskWindow.TASKS_PER_SLOT * BATCHES_PER_SLOT);
+        }
     }
 
     /**
@@ -49,7 +63,7 @@ final class MapWindow {
      */
     void onFinished(long ranNanos, long roundTripNanos, boolean wasAwaited) {
         silentNanos = 0;
-        maxBySilence = MAX; // the mapping now reserves memory for the results of each batch
+        maxBySilence = Long.MAX_VALUE; // the mapping now reserves memory for the results of each batch
         if (ranNanos == 0) {
             size += wasAwaited && size < MAX_UNTIMED ? 1 : 0;
             return;
@@ -61,7 +75,7 @@ final class MapWindow {
         if (queuedNanos > 2 * scaleNanos) {
             size = Math.max(MIN, size - 0.5);
         } else if (wasAwaited && queuedNanos < scaleNanos / 2) {
-            size = Math.min(MAX, size + 1);
+            size = Math.min(max, size + 1);
         }
     }
 
@@ -70,7 +84,7 @@ final class MapWindow {
         silentNanos += nanos;
         if (silentNanos >= Math.max(2 * lastRanNanos, size < SMALL ? SHORT_SILENCE_NANOS : LONG_SILENCE_NANOS)) {
             silentNanos = 0;
-            size = Math.min(maxBySilence, 2 * size);
+            size = Math.min(Math.min(max, maxBySilence), 2 * size);
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.vocabulary.Timeout;
 
@@ -21,6 +22,7 @@ import org.gridspace.vocabulary.Timeout;
 final class WorkerAvailabilityMonitor {
     private static final System.Logger LOG = System.getLogger(WorkerAvailabilityMonitor.class.getName());
 
+    private static final int MAX_SLOTS_PER_WORKER = 512;
     private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long FAST_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long SLOW_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -101,6 +103,13 @@ final class WorkerAvailabilityMonitor {
     /** Returns the known workers that a query selects. */
     List<MemberInfo> workers(MemberQuery query) {
         return directory.workers(query);
+    }
+
+    /** Returns the number of slots of all workers. May block. */
+    long slots() {
+        return workers(MemberQuery.WORKERS).stream()
+                .mapToLong(worker -> Math.min(MAX_SLOTS_PER_WORKER, JobNeeds.number(worker.attributes(), "slots")))
+                .sum();
     }
 
     /** Starts checking for a worker that meets the requirement. */

@@ -6,8 +6,8 @@ import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker's offer to run the tasks of a job, with its current capacity and performance. The worker rewrites it every
- * second while the offer is valid. In a template, null fields match any value.
+ * A worker's offer to run the tasks of a job, with its current capacity and performance. For a master of the previous
+ * release, the worker rewrites it every second. In a template, null fields match any value.
  */
 @Internal
 public class OfferEntry implements Entry {

@@ -5,16 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.gridspace.failure.GridUnavailable;
 import org.junit.jupiter.api.Test;
 
 class JobLifecycleTest {
     private final AtomicInteger farewells = new AtomicInteger();
-    private final JobLifecycle life = new JobLifecycle("job", farewells::incrementAndGet);
+    private final JobLifecycle life = new JobLifecycle("job", TaskWindow.fixed(), farewells::incrementAndGet);
 
     private SubmittedTask submit() {
         return life.admit(new TaskFuture<>((Callable<Integer>) () -> 1, Runnable::run));
@@ -69,7 +71,7 @@ class JobLifecycleTest {
     @Test
     void admit_whileVeryManyAreUnfinished_waitsForOneToEnd() throws Exception {
         SubmittedTask first = submit();
-        for (int i = 1; i < JobLifecycle.MAX_UNFINISHED; i++) {
+        for (int i = 1; i < TaskWindow.MIN_TASKS; i++) {
             submit();
         }
         var further = new FutureTask<>(this::submit);
@@ -80,12 +82,12 @@ class JobLifecycleTest {
         life.finish(first.number());
         life.end(first);
 
-        assertThat(further.get().number()).isEqualTo(JobLifecycle.MAX_UNFINISHED);
+        assertThat(further.get().number()).isEqualTo(TaskWindow.MIN_TASKS);
     }
 
     @Test
     void admit_waitingWhenTheJobIsShutDown_isRejected() throws Exception {
-        for (int i = 0; i < JobLifecycle.MAX_UNFINISHED; i++) {
+        for (int i = 0; i < TaskWindow.MIN_TASKS; i++) {
             submit();
         }
         var further = new FutureTask<>(this::submit);
@@ -96,5 +98,24 @@ class JobLifecycleTest {
         life.shutdown();
 
         assertThatThrownBy(further::get).hasCauseInstanceOf(RejectedExecutionException.class);
+    }
+
+    @Test
+    void admit_inAGridWithManySlots_acceptsSeveralTasksForEachSlot() {
+        int slots = 1_000;
+        var counts = new AtomicInteger();
+        LongSupplier count = () -> {
+            counts.incrementAndGet();
+            return slots;
+        };
+        var window = new TaskWindow(count, CompletableFuture::runAsync);
+        var large = new JobLifecycle("large", window, () -> {});
+
+        for (int i = 0; i < slots * TaskWindow.TASKS_PER_SLOT; i++) {
+            large.admit(new TaskFuture<>((Callable<Integer>) () -> 1, Runnable::run));
+        }
+
+        assertThat(large.unfinished()).hasSizeGreaterThan(TaskWindow.MIN_TASKS);
+        assertThat(counts).hasValue(1);
     }
 }

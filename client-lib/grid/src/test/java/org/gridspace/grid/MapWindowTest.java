@@ -86,4 +86,15 @@ class MapWindowTest {
 
         assertThat(stream.size()).isEqualTo(2 * expected);
     }
+
+    @Test
+    void size_inAGridWithManySlots_widensToSeveralBatchesForEachSlot() {
+        int slots = 8_000;
+        for (int i = 0; i < 200; i++) {
+            window.fitTo(() -> slots * TaskWindow.TASKS_PER_SLOT);
+            window.onSilence(100 * MILLISECOND);
+        }
+
+        assertThat(window.size()).isBetween(3 * slots, 4 * slots);
+    }
 }

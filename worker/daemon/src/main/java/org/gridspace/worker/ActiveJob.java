@@ -28,6 +28,7 @@ final class ActiveJob {
     private volatile boolean over;
     private volatile long taskNanos = -1;
     private volatile long usedAtNanos = System.nanoTime();
+    private long checkedAtNanos = usedAtNanos; // confined to the heartbeat
 
     ActiveJob(JobDescriptor card) {
         JobSpecEntry entry = card.spec();
@@ -108,6 +109,13 @@ final class ActiveJob {
 
     boolean isIdle(long now, long nanos) {
         return now - usedAtNanos >= nanos;
+    }
+
+    /** Returns whether to check now that the job is still alive. The intervals double while the job has no task here. */
+    boolean isCheckDue(long now) {
+        boolean isDue = now - checkedAtNanos >= checkedAtNanos - usedAtNanos;
+        checkedAtNanos = isDue ? now : checkedAtNanos;
+        return isDue;
     }
 
     /** Marks the job as over, for example because its entry no longer exists. */

@@ -80,6 +80,8 @@ final class ActiveJobRegistry {
             if (job.isIdle(now, idleNanos) && !hasTaskOf(job)) { // keep watching jobs with long-running tasks
                 end(job);
                 continue;
+            } else if (!job.isCheckDue(now) && !hasTaskOf(job)) {
+                continue;
             }
             at.readIfExists(JobEntry.template(job.id()), 0).future().whenComplete((found, failure) -> {
                 if (failure == null && found.isEmpty()) {

@@ -1,14 +1,12 @@
 package org.gridspace.worker;
 
-import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.gridspace.client.Query;
+import org.gridspace.client.PendingMatch;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.Survey;
 import org.gridspace.job.ThanksEntry;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects from one space the credits ({@link ThanksEntry}) that record how much time other owners have contributed to
@@ -19,38 +17,59 @@ final class CreditCollector {
     private final TaskAdmissionPolicy admission;
     private final UsageMeter usageMeter;
     private final ThanksEntry template;
-    private final AtomicBoolean isStarted = new AtomicBoolean();
+    private @Nullable PendingMatch<ThanksEntry> take; // guarded by this, as is the next field
+    private boolean isDenied;
 
     CreditCollector(SpaceClient client, TaskAdmissionPolicy admission, UsageMeter usageMeter) {
+        MemberCredentials credentials = client.credentials();
         this.client = client;
         this.admission = admission;
         this.usageMeter = usageMeter;
         this.template = ThanksEntry.template(admission.owner());
+        // A host would log each lender's denial as a warning. A program's own worker runs nobody else's tasks.
+        this.isDenied = admission.isProgramsOwn()
+                || credentials != null && credentials.member().roles().contains(Role.LENDER);
     }
 
-    /** Starts collecting, unless it has started or this worker lacks the rights, as a lender does. */
+    /** Starts collecting, unless it has started or this worker lacks the rights. A credit wakes only one worker. */
     void start() {
-        MemberCredentials credentials = client.credentials();
-        boolean isLender = credentials != null && credentials.member().roles().contains(Role.LENDER);
-        if (!isLender && isStarted.compareAndSet(false, true)) { // a host would log each lender's denial as a warning
-            new Survey(client)
-                    .watch(List.of(Query.like(template)), this::take, () -> isStarted.set(false))
-                    .whenComplete((lease, failure) -> {
-                        if (failure == null) {
-                            take();
-                        } else if (RequestRefused.denialOf(failure) == null) {
-                            isStarted.set(false);
-                        }
-                    });
+        PendingMatch<ThanksEntry> next;
+        synchronized (this) {
+            if (isDenied || take != null) {
+                return;
+            }
+            next = client.take(template, Long.MAX_VALUE);
+            take = next;
         }
+        next.future().whenComplete((found, failure) -> {
+            if (failure == null) {
+                found.ifPresent(thanks -> usageMeter.creditThanks(thanks, admission, client.credentials()));
+            }
+            if (ended(next, failure)) {
+                start();
+            }
+        });
     }
 
-    private void take() {
-        client.take(template, 0)
-                .future()
-                .thenAccept(found -> found.ifPresent(thanks -> {
-                    usageMeter.creditThanks(thanks, admission, client.credentials());
-                    take();
-                }));
+    /** Returns whether the next take should follow at once. */
+    private synchronized boolean ended(PendingMatch<ThanksEntry> ended, @Nullable Throwable failure) {
+        if (!ended.equals(take)) {
+            return false;
+        }
+        take = null;
+        isDenied = failure != null && RequestRefused.denialOf(failure) != null;
+        return failure == null;
+    }
+
+    /** Stops collecting until the next {@link #start}. */
+    void stop() {
+        PendingMatch<ThanksEntry> pending;
+        synchronized (this) {
+            pending = take;
+            take = null;
+        }
+        if (pending != null) {
+            pending.withdraw();
+        }
     }
 }

@@ -48,6 +48,27 @@ final class FairShareScheduler {
         return !ready.isEmpty();
     }
 
+    /** Returns whether tasks that this worker wants may be waiting in the given feed's space. */
+    boolean hasTasksIn(SpaceTaskFeed feed) {
+        return ready.stream()
+                .anyMatch(source -> source.feed() == feed && !line.declines(source.job().id()));
+    }
+
+    /** Returns whether the worker would start any task that arrives now, so that there is nothing to choose. */
+    boolean isIdle() {
+        return !hasChoice() && !isSelective() && line.freeCapacity() > 0;
+    }
+
+    /** Returns how many tasks the worker has received for each of its slots. */
+    long rounds() {
+        return line.arrivals() / line.slots();
+    }
+
+    /** Records that a source has delivered a task. */
+    void served(JobTaskSource source) {
+        ledger.served(source.job().owner(), source.job().id(), System.currentTimeMillis());
+    }
+
     void add(JobTaskSource source) {
         ready.add(source);
     }
@@ -69,7 +90,7 @@ final class FairShareScheduler {
             }
             source.take().whenComplete((isFound, failure) -> {
                 if (Boolean.TRUE.equals(isFound)) {
-                    ledger.served(source.job().owner(), source.job().id(), System.currentTimeMillis());
+                    served(source);
                 }
                 synchronized (this) {
                     pendingTakes--;

@@ -11,24 +11,36 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one job's tasks from one task queue in the space. While tasks may be available, the source is registered with
- * its {@link FairShareScheduler}. Otherwise a blocking read waits for the next task to appear. Thread-safe.
+ * its {@link FairShareScheduler}. Otherwise it waits for the next task to appear. Thread-safe.
+ *
+ * <p>A busy worker waits with a read, so that its scheduler can choose. But one task ends the reads of all workers. An
+ * idle worker therefore waits with a take, which the space answers for one worker only. For the open queue, the {@link
+ * SpaceTaskFeed} has such takes already.
  */
 final class JobTaskSource {
-    /**
-     * Number of consecutive empty takes after which the source waits for the heartbeat. If a job submits one task at a
-     * time, every worker would otherwise be woken for each task and usually find it gone.
-     */
+    /** Number of consecutive empty takes after which the source leaves the next read to the heartbeat. */
     private static final int MAX_EMPTY_TAKES = 3;
+
+    /**
+     * The number of tasks per slot after which a worker that seems idle reads the open queue all the same. A worker with
+     * very short tasks may seem idle although tasks are waiting.
+     */
+    private static final int ROUNDS_PER_READ = 8;
 
     private final SpaceTaskFeed feed;
     private final SpaceClient client;
     private final JobDescriptor job;
     private final TaskJdk java;
     private final Query<? extends Entry> query;
+    private final boolean isOpenQueue;
     private final FairShareScheduler scheduler;
-    private @Nullable PendingMatch<?> reading; // guarded by this, as are all below
+
+    private @Nullable PendingMatch<?> waiting; // guarded by this, as are all below
+    private boolean waitsWithTake;
     private boolean isEmpty = true;
+    private boolean hasHadTasks; // most jobs never use their other queues, and a read can stay while the worker is full
     private int emptyTakes;
+    private long roundsAtRead;
     private boolean isClosed;
 
     /** Creates a source that does nothing until {@link #listen} is called. */
@@ -38,17 +50,29 @@ final class JobTaskSource {
             JobDescriptor job,
             TaskJdk java,
             Query<? extends Entry> query,
+            boolean isOpenQueue,
             FairShareScheduler scheduler) {
         this.feed = feed;
         this.client = client;
         this.job = job;
         this.java = java;
         this.query = query;
+        this.isOpenQueue = isOpenQueue;
         this.scheduler = scheduler;
+        this.roundsAtRead = scheduler.rounds();
     }
 
     JobDescriptor job() {
         return job;
+    }
+
+    SpaceTaskFeed feed() {
+        return feed;
+    }
+
+    /** Returns whether tasks may be waiting in the queue. */
+    synchronized boolean mayHaveTasks() {
+        return !isEmpty;
     }
 
     /** Takes a task and adds it to the worker's queue. The future reports whether a task was found. */
@@ -59,54 +83,100 @@ final class JobTaskSource {
                 emptied(failure != null || !java.isUsable());
                 return false;
             }
-            synchronized (this) {
-                emptyTakes = 0;
-            }
-            Held<? extends Entry> held = found.get();
-            feed.taken(new LeasedTask(feed, held, job.protocol().toTask(held.entry()), java, holdMillis));
+            deliver(found.get(), holdMillis);
             return true;
         });
+    }
+
+    private void deliver(Held<? extends Entry> held, long holdMillis) {
+        synchronized (this) {
+            emptyTakes = 0;
+        }
+        feed.taken(new LeasedTask(feed, held, job.protocol().toTask(held.entry()), java, holdMillis));
     }
 
     private void emptied(boolean backOff) {
         synchronized (this) {
             scheduler.remove(this);
             isEmpty = true;
-            if (backOff || ++emptyTakes > MAX_EMPTY_TAKES) {
+            if (backOff || ++emptyTakes > MAX_EMPTY_TAKES && !shouldWaitWithTake()) {
                 return;
             }
         }
         listen();
     }
 
-    /** Starts a blocking read if the source is empty and no read is outstanding. Also called by the heartbeat. */
+    private boolean shouldWaitWithTake() {
+        return !isOpenQueue && hasHadTasks && scheduler.isIdle();
+    }
+
+    /** Starts waiting if the source is empty, in the way that suits the worker's load. Also called by the heartbeat. */
     void listen() {
-        PendingMatch<?> match;
+        Runnable then;
         synchronized (this) {
-            if (!isEmpty || reading != null || isClosed || !java.isUsable()) {
+            if (waiting != null) {
+                then = waitsWithTake && !scheduler.isIdle() ? waiting::withdraw : () -> {};
+            } else if (!isEmpty || isClosed || !java.isUsable()) {
                 return;
+            } else if (isOpenQueue && scheduler.isIdle() && scheduler.rounds() - roundsAtRead < ROUNDS_PER_READ) {
+                return;
+            } else {
+                waitsWithTake = shouldWaitWithTake();
+                then = waitsWithTake ? startTake() : startRead();
             }
-            match = new Survey(client).awaitAny(query);
-            reading = match;
         }
-        match.future().whenComplete((found, failure) -> {
-            synchronized (this) {
-                reading = null;
-                if (failure != null || found.isEmpty() || isClosed) {
-                    return;
-                }
-                isEmpty = false;
-                scheduler.add(this);
+        then.run();
+    }
+
+    /** Returns the action that attaches the callback, which must not run under this object's lock. */
+    private Runnable startRead() {
+        PendingMatch<?> read = new Survey(client).awaitAny(query);
+        waiting = read;
+        roundsAtRead = scheduler.rounds();
+        return () -> read.future().whenComplete((found, failure) -> {
+            if (waitEnded(failure == null && found.isPresent())) {
+                scheduler.refill();
             }
-            scheduler.refill();
         });
     }
 
-    synchronized void close() {
-        isClosed = true;
-        scheduler.remove(this);
-        if (reading != null) {
-            reading.withdraw();
+    private Runnable startTake() {
+        long holdMillis = feed.leasePolicy().leaseForAge(0);
+        PendingMatch<? extends Held<? extends Entry>> take = client.takeHeldBy(query, Long.MAX_VALUE, holdMillis);
+        waiting = take;
+        return () -> take.future().whenComplete((found, failure) -> {
+            waitEnded(failure == null && found.isPresent());
+            if (failure == null && found.isPresent()) {
+                deliver(found.get(), holdMillis);
+                scheduler.served(this);
+                scheduler.refill();
+            } else if (failure == null) {
+                listen();
+            }
+        });
+    }
+
+    /** Returns whether the source is now registered with the scheduler. */
+    private synchronized boolean waitEnded(boolean hasFound) {
+        waiting = null;
+        if (!hasFound || isClosed) {
+            return false;
+        }
+        isEmpty = false;
+        hasHadTasks = true;
+        scheduler.add(this);
+        return true;
+    }
+
+    void close() {
+        PendingMatch<?> match;
+        synchronized (this) {
+            isClosed = true;
+            scheduler.remove(this);
+            match = waiting;
+        }
+        if (match != null) {
+            match.withdraw();
         }
     }
 }

@@ -19,13 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the jobs in one space for the duration of one session. It opens a {@link JobTaskSource} for each job queue
  * from which the {@link SpaceTaskFeed} does not take tasks itself. If a job's master assigns tasks to specific workers,
- * the watcher also tells the master that this worker is available. It is notified of new jobs, and polls the space only
- * while jobs exist. Thread-safe.
+ * the watcher also tells the master that this worker is available. It is notified of new jobs. To learn of their end, it
+ * lists the jobs again while there are any, at growing intervals. Thread-safe.
  */
 final class JobWatcher {
     private static final Logger LOG = System.getLogger(JobWatcher.class.getName());
     private static final int MAX_JOBS = 2_000;
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long MAX_REFRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long MIN_REFRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final List<Query<JobEntry>> ALL_JOBS = List.of(Query.of(JobEntry.class));
 
@@ -35,10 +36,12 @@ final class JobWatcher {
     private final List<TaskJdk> javas;
     private final CreditCollector credits;
 
-    private final Map<UUID, WatchedJob> jobs = new HashMap<>(); // guarded by this, as are the next four
+    private final Map<UUID, WatchedJob> jobs = new HashMap<>(); // guarded by this, as are the next six
+    private long refreshNanos = REFRESH_NANOS;
     private long readAtNanos = System.nanoTime() - REFRESH_NANOS;
     private boolean isReading;
     private boolean isTruncated;
+    private boolean hasFailed;
     private boolean isClosed;
     private volatile boolean isStale = true;
     private volatile boolean isWatching;
@@ -71,14 +74,19 @@ final class JobWatcher {
 
     /** Returns whether the heartbeat needs to call {@link #beat}. */
     synchronized boolean isBusy() {
-        return !isClosed && (isStale || !jobs.isEmpty() || !isWatching);
+        return !isClosed && (isStale || hasFailed || !jobs.isEmpty() || !isWatching);
     }
 
     private void update() {
         shared.reporter.searchIfDue();
         synchronized (this) {
+            boolean needsPolling = !isWatching || isTruncated || hasFailed;
+            for (Map.Entry<UUID, WatchedJob> job : jobs.entrySet()) {
+                needsPolling |= job.getValue().mayRetry() | job.getValue().hasJustRetired(job.getKey());
+            }
+            refreshNanos = needsPolling ? REFRESH_NANOS : refreshNanos;
             long sinceNanos = System.nanoTime() - readAtNanos;
-            if (!isClosed && !isReading && sinceNanos > (isStale ? MIN_REFRESH_NANOS : REFRESH_NANOS)) {
+            if (!isClosed && !isReading && sinceNanos > (isStale ? MIN_REFRESH_NANOS : refreshNanos)) {
                 read();
             }
             // If the list was truncated, fair sharing among the listed jobs would starve the unlisted ones.
@@ -92,17 +100,24 @@ final class JobWatcher {
         var survey = new Survey(client);
         if (!isWatching) { // without permission for notifications, keep polling
             isWatching = true;
-            survey.watch(ALL_JOBS, this::changed, () -> isWatching = false)
+            survey.<JobEntry>watch(ALL_JOBS, this::changed, () -> isWatching = false)
                     .whenComplete((lease, failure) -> isWatching = failure == null);
         }
         credits.start();
+        refreshNanos = isStale ? REFRESH_NANOS : Math.min(MAX_REFRESH_NANOS, 2 * refreshNanos);
         isReading = true;
         isStale = false;
         readAtNanos = System.nanoTime();
         survey.<JobEntry>all(ALL_JOBS, MAX_JOBS).whenCompleteAsync(this::found, shared.threads);
     }
 
-    private void changed() {
+    private void changed(JobEntry entry) {
+        synchronized (this) {
+            WatchedJob known = jobs.get(entry.job);
+            if (known != null) {
+                known.onAnnounced();
+            }
+        }
         isStale = true;
         beat();
     }
@@ -112,8 +127,10 @@ final class JobWatcher {
             isReading = false;
             if (entries == null || isClosed) {
                 LOG.log(Level.DEBUG, "Cannot list the jobs of " + feed, failure);
+                hasFailed = true;
                 return;
             }
+            hasFailed = false;
             isTruncated = entries.size() >= MAX_JOBS;
             list(entries);
         }
@@ -130,7 +147,7 @@ final class JobWatcher {
         }
         jobs.forEach((id, job) -> {
             if (!there.contains(id)) {
-                job.leave();
+                job.end();
             }
         });
         jobs.keySet().retainAll(there);
@@ -141,9 +158,21 @@ final class JobWatcher {
         return new WatchedJob(feed.jobs().describe(client, id, entry), feed, client, shared, javas, this::beat);
     }
 
+    /** Returns whether this worker has an offer to any job of the space. */
+    synchronized boolean hasOffer() {
+        return jobs.values().stream().anyMatch(WatchedJob::hasOffer);
+    }
+
+    /** Resumes after {@link #close} in the same session, at the next {@link #beat}. */
+    synchronized void reopen() {
+        isClosed = false;
+        isStale = true;
+    }
+
     /** Stops tracking all jobs. Called when the session is lost or the worker stops. */
     synchronized void close() {
         isClosed = true;
+        credits.stop();
         jobs.values().forEach(WatchedJob::leave);
         shared.scheduler.addJobCount(-jobs.size());
         jobs.clear();

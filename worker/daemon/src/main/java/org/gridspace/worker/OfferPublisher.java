@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes offers: entries that tell a job's master that this worker is available. Only jobs whose masters assign
- * tasks to specific workers ask for offers. Thread-safe.
+ * tasks to specific workers ask for offers. A master takes each offer and remembers it, except that a master of the
+ * previous release only sees the offers that are in the space. Thread-safe.
  */
 final class OfferPublisher {
     private static final long LEASE_MILLIS = 3_000;
-    private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(WorkerOfferEntry.BUSY_PAUSE_MILLIS);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(WorkerOfferEntry.MAX_PAUSE_MILLIS);
 
     private final String worker;
     private final Map<String, String> attributes;
@@ -73,6 +75,7 @@ final class OfferPublisher {
         private @Nullable OfferEntry last;
         private @Nullable CompletableFuture<SpaceLease> lease;
         private long writtenAtNanos;
+        private long pauseNanos = MIN_PAUSE_NANOS;
 
         private Offer(JobDescriptor job, SpaceTaskFeed feed, SpaceClient client, List<TaskJdk> javas) {
             this.job = job;
@@ -96,25 +99,55 @@ final class OfferPublisher {
             return javas;
         }
 
+        /** Returns whether the master has been sent an offer that still holds. */
+        boolean isPublished() {
+            return lease != null;
+        }
+
+        /** Makes the next {@link #renew} write the offer, because the master may have forgotten it. */
+        void repeatSoon() {
+            pauseNanos = 0;
+        }
+
         /**
-         * Rewrites the offer if a renewal is due or the worker's capacity has changed. The new entry is written before
-         * the old one is removed.
+         * Writes the offer if it has changed or a repetition is due. Repetitions get rarer while the worker has no task
+         * of the job.
+         *
+         * @param mayHaveTasks whether assigned tasks may be waiting for this worker
          */
-        void renew() {
+        void renew(boolean mayHaveTasks) {
             OfferEntry before = last;
+            long sinceNanos = System.nanoTime() - writtenAtNanos;
+            if (mayHaveTasks || countTasks(true) > 0 || !(before instanceof WorkerOfferEntry) || hasFailed()) {
+                pauseNanos = Math.min(pauseNanos, MIN_PAUSE_NANOS);
+            }
             if (before != null
                     && lease != null
-                    && System.nanoTime() - writtenAtNanos < RENEW_NANOS
-                    && Objects.equals(before.places, line.runLimit())) {
+                    && sinceNanos < pauseNanos
+                    && Objects.equals(before.places, line.runLimit())
+                    && (sinceNanos < MIN_PAUSE_NANOS || Objects.equals(before.others, countTasks(false)))) {
                 return;
             }
             OfferEntry entry = job.protocol().toEntry(entry());
             entry.attestation = before == null ? Owner.attest(client.credentials(), entry.words()) : before.attestation;
             CompletableFuture<SpaceLease> fresh = client.write(entry, LEASE_MILLIS);
-            withdraw();
+            if (!(entry instanceof WorkerOfferEntry)) {
+                remove();
+            }
+            pauseNanos = lease == null ? MIN_PAUSE_NANOS : Math.max(MIN_PAUSE_NANOS, Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos));
             lease = fresh;
             last = entry;
             writtenAtNanos = System.nanoTime();
+        }
+
+        private boolean hasFailed() {
+            return lease != null && lease.isCompletedExceptionally();
+        }
+
+        private int countTasks(boolean ofThisJob) {
+            return (int) line.leasedTasks().stream()
+                    .filter(task -> job.id().equals(task.entry().job) == ofThisJob)
+                    .count();
         }
 
         private WorkerOfferEntry entry() {
@@ -132,9 +165,7 @@ final class OfferPublisher {
                     .orElse(0);
             entry.slots = (int) JobNeeds.number(attributes, "slots");
             entry.places = line.runLimit();
-            entry.others = (int) line.leasedTasks().stream()
-                    .filter(task -> !job.id().equals(task.entry().job))
-                    .count();
+            entry.others = countTasks(false);
             entry.load = (int) (100 * Math.max(0, machine.getSystemLoadAverage()) / machine.getAvailableProcessors());
             entry.taskMillis = run == null ? null : run.taskMillis();
             entry.hasCode = runners.hasCode(String.valueOf(job.spec().code));
@@ -144,7 +175,21 @@ final class OfferPublisher {
             return entry;
         }
 
+        /** Tells the master that the offer has ended. */
         void withdraw() {
+            if (lease != null && last instanceof WorkerOfferEntry) {
+                var end = new WorkerOfferEntry();
+                end.job = job.id();
+                end.queue = queue;
+                end.isWithdrawn = true;
+                client.write(end, LEASE_MILLIS);
+                lease = null;
+            }
+            remove();
+        }
+
+        /** Removes the last entry from the space, unless the master has taken it. */
+        void remove() {
             if (lease != null) {
                 lease.thenAccept(SpaceLease::cancelAsync);
                 lease = null;

@@ -55,6 +55,7 @@ final class TaskQueue {
     private @Nullable LeasedTask exclusive; // guarded by lock; the task that should run alone
     private volatile boolean isReserved; // whether that task keeps others out
     private int running; // guarded by lock; includes blocked tasks
+    private volatile long arrivals; // modified under lock
     private volatile int runLimit; // number of tasks that may run
     private volatile long typicalNanos = 2 * SHORT_NANOS;
     private volatile boolean hasBatches; // whether the last finished entry was a batch of short tasks
@@ -116,6 +117,11 @@ final class TaskQueue {
         return Math.max(0, capacity() - count.get());
     }
 
+    /** Returns how many tasks {@link #offer} has accepted so far. */
+    long arrivals() {
+        return arrivals;
+    }
+
     /** Adds a task to the queue. Returns false if there is no capacity. */
     boolean offer(LeasedTask task) {
         if (count.incrementAndGet() > capacity()) {
@@ -126,6 +132,7 @@ final class TaskQueue {
         lock.lock();
         try {
             waiting.add(task);
+            arrivals = arrivals + 1;
             turn.signal();
         } finally {
             lock.unlock();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.Query;
@@ -34,6 +35,7 @@ final class WatchedJob {
 
     private OfferPublisher.@Nullable Offer offer;
     private @Nullable CompletableFuture<Optional<JobKey>> key;
+    private boolean isActive;
 
     /** @param requestUpdate makes the watcher call {@link #update} soon; does not block */
     WatchedJob(
@@ -84,8 +86,31 @@ final class WatchedJob {
             sources.computeIfAbsent(queue, name -> open(job, name)).forEach(JobTaskSource::listen);
         }
         if (its != null) {
-            its.renew();
+            its.renew(mayHaveAssignedTasks(its));
         }
+    }
+
+    private boolean mayHaveAssignedTasks(OfferPublisher.Offer its) {
+        return sources.getOrDefault(its.queue(), List.of()).stream().anyMatch(JobTaskSource::mayHaveTasks);
+    }
+
+    /** Returns whether this worker has an offer to the job. */
+    boolean hasOffer() {
+        return offer != null && offer.isPublished();
+    }
+
+    /** Records that the master has written the job's entry again, and has therefore forgotten all offers. */
+    void onAnnounced() {
+        if (offer != null) {
+            offer.repeatSoon();
+        }
+    }
+
+    /** Returns true once after the worker has stopped running the job's tasks, which suggests that the job has ended. */
+    boolean hasJustRetired(UUID id) {
+        boolean was = isActive;
+        isActive = feed.jobs().known(id) != null;
+        return was && !isActive;
     }
 
     private Set<String> queues(JobDescriptor job, boolean isShared) {
@@ -121,7 +146,8 @@ final class WatchedJob {
         for (TaskJdk java : offer == null ? javas : offer.javas()) {
             for (Query<? extends Entry> query : queries(job, java, queue)) {
                 job.owner(); // verify the signature now, not while a slot is waiting
-                opened.add(new JobTaskSource(feed, client, job, java, query, shared.scheduler()));
+                boolean isOpenQueue = queue.equals(TaskQueues.OPEN);
+                opened.add(new JobTaskSource(feed, client, job, java, query, isOpenQueue, shared.scheduler()));
             }
         }
         return opened;
@@ -146,6 +172,14 @@ final class WatchedJob {
             }
         });
         sources.keySet().retainAll(queues);
+    }
+
+    /** Closes all sources of a job that has ended, and leaves no entry of it in the space. */
+    void end() {
+        closeExcept(Set.of());
+        if (offer != null) {
+            offer.remove();
+        }
     }
 
     /** Closes all sources and withdraws the offer. */

@@ -13,8 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.gridspace.client.Query;
-import org.gridspace.client.Survey;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.job.OfferEntry;
 import org.gridspace.job.ResultEntry;
@@ -23,13 +21,14 @@ import org.gridspace.job.WorkerOfferEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns the tasks of one job to the workers that have offered to run them. Runs on a dedicated thread. Polls the
- * offers only while there are unfinished tasks. Thread-safe.
+ * Assigns the tasks of one job to the workers that have offered to run them. Runs on a dedicated thread.
+ * Thread-safe.
  */
 final class AssignmentDispatch implements TaskDispatch {
     private static final int MAX_CLEARED = 10_000;
     private static final Logger LOG = System.getLogger(AssignmentDispatch.class.getName());
     private static final long POLL_MILLIS = 200;
+    private static final long OFFER_PAUSE_MILLIS = 25;
 
     /**
      * The time to wait for more offers after the first. Workers respond to an announcement at almost the same time, and
@@ -41,8 +40,8 @@ final class AssignmentDispatch implements TaskDispatch {
     private final UUID job;
     private final ScheduledThreadPoolExecutor thread;
     private final TaskScheduler scheduler; // guarded by this, as are the fields below
+    private final OfferCollector offers;
     private boolean isPolling;
-    private boolean isReadingOffers;
     private boolean hasOffers;
     private boolean mayAssign;
     private boolean isClosed;
@@ -61,6 +60,7 @@ final class AssignmentDispatch implements TaskDispatch {
         this.thread = new ScheduledThreadPoolExecutor(
                 1, DaemonThreads.named("gridspace-assignments-" + name), new ThreadPoolExecutor.DiscardPolicy());
         this.scheduler = schedulerFactory.apply(this::enqueue);
+        this.offers = new OfferCollector(links, job, this::onOffers, this::enqueue, step -> schedule(OFFER_PAUSE_MILLIS, step));
     }
 
     private void enqueue(Runnable step) {
@@ -105,35 +105,22 @@ final class AssignmentDispatch implements TaskDispatch {
         if (!isPolling) {
             return;
         }
-        schedule(mayAssign ? POLL_MILLIS : POLL_MILLIS / 4, this::poll);
-        SpaceLink link = links.get();
-        if (link == null) {
+        schedule(POLL_MILLIS, this::poll);
+        if (links.get() == null) {
             return;
         }
+        offers.listen();
+        scheduler.selector().endSilentOffers();
         if (mayAssign) {
             scheduler.reconsider();
         }
-        if (!isReadingOffers) {
-            isReadingOffers = true;
-            new Survey(link.client())
-                    .all(List.of(Query.of(WorkerOfferEntry.class).where("job").is(job)), WorkerSelector.MAX_OFFERS)
-                    .whenComplete((offers, failure) -> enqueue(() -> onOffers(failure == null ? offers : null)));
-        }
     }
 
-    /**
-     * Updates the known offers.
-     *
-     * @param offers the current offers, or null if the query failed, in which case the previous offers are kept
-     */
-    private void onOffers(@Nullable List<WorkerOfferEntry> offers) {
-        isReadingOffers = false;
-        if (offers != null) {
-            scheduler.selector().updateOffers(offers);
-            if (!hasOffers && !offers.isEmpty()) {
-                hasOffers = true;
-                schedule(OFFER_WAIT_MILLIS, () -> mayAssign = true);
-            }
+    private void onOffers(List<WorkerOfferEntry> arrived) {
+        scheduler.selector().updateOffers(arrived);
+        if (!hasOffers) {
+            hasOffers = true;
+            schedule(OFFER_WAIT_MILLIS, () -> mayAssign = true);
         }
     }
 
@@ -141,8 +128,7 @@ final class AssignmentDispatch implements TaskDispatch {
     @Override
     public void onJobLost() {
         enqueue(() -> {
-            scheduler.selector().updateOffers(List.of());
-            isReadingOffers = false;
+            scheduler.selector().endOffers();
             hasOffers = false;
             mayAssign = false;
         });
@@ -199,6 +185,7 @@ final class AssignmentDispatch implements TaskDispatch {
     public synchronized CompletableFuture<?> close() {
         isClosed = true;
         thread.shutdown();
+        offers.close();
         SpaceLink link = links.get();
         return link == null
                 ? CompletableFuture.completedFuture(null)

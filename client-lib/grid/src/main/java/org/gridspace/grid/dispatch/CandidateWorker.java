@@ -17,19 +17,33 @@ final class CandidateWorker {
     private static final double CODE_MILLIS = 500;
     private static final double BYTES_PER_MILLI = 100_000;
 
+    /** The number of repetitions of an offer that a worker may miss. */
+    private static final int MISSED_OFFERS = 3;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final long number;
     private final String workerId;
     private final OwnerReputation reputation;
     private WorkerOfferEntry offer;
-    private boolean isPresent = true;
+    private boolean isPresent;
+    private long heardAtMillis;
+    private long awaitedSinceMillis = NEVER; // since when the worker owes a sign of life because of an assignment
     private int assigned;
     private int done;
     private int recalled;
     private double seenMillis;
 
-    CandidateWorker(String workerId, OwnerReputation reputation, WorkerOfferEntry offer) {
+    /** @param number the worker's position in the order of first offers */
+    CandidateWorker(long number, String workerId, OwnerReputation reputation, WorkerOfferEntry offer) {
+        this.number = number;
         this.workerId = workerId;
         this.reputation = reputation;
         this.offer = offer;
+    }
+
+    long number() {
+        return number;
     }
 
     String workerId() {
@@ -45,10 +59,31 @@ final class CandidateWorker {
         return reputation;
     }
 
-    /** Updates the worker's offer; null means that the worker no longer has one. */
-    void updateOffer(@Nullable WorkerOfferEntry latest) {
-        isPresent = latest != null;
-        offer = latest == null ? offer : latest;
+    void updateOffer(WorkerOfferEntry latest, long nowMillis) {
+        isPresent = true;
+        offer = latest;
+        heard(nowMillis);
+    }
+
+    /** Records that the worker no longer has an offer. */
+    void endOffer() {
+        isPresent = false;
+    }
+
+    private void heard(long nowMillis) {
+        heardAtMillis = nowMillis;
+        awaitedSinceMillis = assigned > 0 ? nowMillis : NEVER;
+    }
+
+    /** Forgives a silence during which the master could not listen. */
+    void excuseSilence(long nowMillis) {
+        awaitedSinceMillis = awaitedSinceMillis == NEVER ? NEVER : nowMillis;
+    }
+
+    /** Returns whether the worker has sent neither an offer nor a result for too long. */
+    boolean isSilent(long nowMillis) {
+        return nowMillis - heardAtMillis > MISSED_OFFERS * WorkerOfferEntry.MAX_PAUSE_MILLIS
+                || nowMillis - MISSED_OFFERS * WorkerOfferEntry.BUSY_PAUSE_MILLIS > awaitedSinceMillis;
     }
 
     /** Returns whether tasks may be assigned to the worker at all. */
@@ -114,13 +149,15 @@ final class CandidateWorker {
                 * penalty;
     }
 
-    void recordAssignment() {
+    void recordAssignment(long nowMillis) {
         assigned++;
+        awaitedSinceMillis = Math.min(awaitedSinceMillis, nowMillis);
     }
 
     /** Records a result that arrived the given time after its assignment. */
-    void recordResult(long millis) {
+    void recordResult(long millis, long nowMillis) {
         assigned--;
+        heard(nowMillis);
         seenMillis = done++ == 0 ? millis : (3 * seenMillis + millis) / 4;
     }
 
@@ -128,6 +165,7 @@ final class CandidateWorker {
     void recordRecall(boolean isFault) {
         assigned--;
         recalled += isFault ? 1 : 0;
+        awaitedSinceMillis = assigned == 0 && !isFault ? NEVER : awaitedSinceMillis;
     }
 
     /** Describes the factors that determine the worker's rank. */

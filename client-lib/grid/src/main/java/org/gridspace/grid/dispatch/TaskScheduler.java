@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.failure.TaskFailed;
@@ -71,7 +70,7 @@ final class TaskScheduler {
         this.scheduling = scheduling;
         this.context = context;
         this.listener = listener;
-        this.selector = new WorkerSelector(scheduling.needs().slots(), context);
+        this.selector = new WorkerSelector(scheduling.needs().slots(), context, clock);
         this.quorumStats = new QuorumStats(scheduling.needs().quorum());
         this.dispatcherExecutor = dispatcherExecutor;
         this.threads = threads;
@@ -137,9 +136,7 @@ final class TaskScheduler {
     /** Assigns a task to as many workers as it needs, if possible. Returns whether it needs no further worker. */
     private boolean assignWorkers(TaskState task) {
         while (task.needsAssignment() && !task.isSplit()) {
-            Predicate<CandidateWorker> elsewhere = worker -> task.isEligible(worker) && !task.hasFailedAt(worker);
-            WorkerSelector.Choice choice =
-                    selector.pick(selector.hasEligible(elsewhere) ? elsewhere : task::isEligible);
+            WorkerSelector.Choice choice = selector.pick(task);
             if (choice == null) {
                 return false;
             }
@@ -152,7 +149,7 @@ final class TaskScheduler {
     private void assign(TaskState task, CandidateWorker worker) {
         QueuedTaskEntry entry = task.dispatchedTask().newAttempt(worker.queue(), "");
         var assignment = new TaskAssignment(worker, clock.getAsLong(), entry, channel.open(entry));
-        worker.recordAssignment();
+        selector.recordAssignment(worker);
         task.addAssignment(assignment);
         assignment.attempt().send(new TaskChannel.Listener() {
             @Override
@@ -184,11 +181,12 @@ final class TaskScheduler {
     /** Checks quorums and assignments against the current time and offers. */
     void reconsider() {
         long now = clock.getAsLong();
+        selector.rankAll();
         while (!queued.isEmpty() && queued.element().isOver()) {
             queued.remove();
         }
         for (TaskState task : List.copyOf(started)) {
-            if (!task.isDecided() && task.isQuorumUnreachable(now, selector.hasEligible(task::isEligible))) {
+            if (!task.isDecided() && task.isQuorumUnreachable(now, selector.hasEligible(task))) {
                 quorumStats.undecided();
                 fail(
                         task,
@@ -212,7 +210,7 @@ final class TaskScheduler {
 
         if (task.isOver() || !assignment.worker().isAvailable()) {
             whenRecalled(assignment.attempt().recallWhenReturned(), task, assignment, "is no longer available");
-        } else if (queued.isEmpty() && selector.hasIdle(task::isEligible) && assignment.tryStartCheck(now)) {
+        } else if (queued.isEmpty() && selector.hasIdle(task) && assignment.tryStartCheck(now)) {
             whenRecalled(
                     assignment.attempt().recall(),
                     task,
@@ -226,7 +224,7 @@ final class TaskScheduler {
                 && !assignment.isSlow()
                 && queued.isEmpty()
                 && selector.isSlow(assignment.ageMillis(now))
-                && selector.hasIdle(task::isEligible)) {
+                && selector.hasIdle(task)) {
             assignment.markSlow();
             task.dispatchedTask()
                     .addHistory("gets a speculative attempt: " + assignment.worker() + " has had the task for "
@@ -237,7 +235,7 @@ final class TaskScheduler {
 
     private void onAssignmentLost(TaskState task, TaskAssignment assignment, String why) {
         if (!assignment.isAnswered() && removeAssignment(task, assignment)) {
-            assignment.worker().recordRecall(!task.isOver());
+            selector.recordRecall(assignment.worker(), !task.isOver());
             if (!task.isOver()) {
                 task.dispatchedTask().addHistory("taken back from " + assignment.worker() + ", which " + why);
                 awaitingWorker.add(task);
@@ -247,7 +245,7 @@ final class TaskScheduler {
 
     private void onAssignmentDropped(TaskState task, TaskAssignment assignment) {
         if (!assignment.isAnswered() && removeAssignment(task, assignment)) {
-            assignment.worker().recordRecall(false);
+            selector.recordRecall(assignment.worker(), false);
             if (!task.isOver()) {
                 task.dispatchedTask().addHistory("assigned again after an outage of the space");
                 awaitingWorker.add(task);
@@ -257,7 +255,7 @@ final class TaskScheduler {
 
     private void onAssignmentRejected(TaskState task, TaskAssignment assignment, Throwable why) {
         if (removeAssignment(task, assignment)) {
-            assignment.worker().recordRecall(false);
+            selector.recordRecall(assignment.worker(), false);
             if (!task.isOver()) {
                 end(task, true);
                 task.dispatchedTask().fail(why);
@@ -300,7 +298,7 @@ final class TaskScheduler {
         quorumStats.recordRun();
         assignment.markAnswered();
         if (task.isOver()) {
-            assignment.worker().recordRecall(false);
+            selector.recordRecall(assignment.worker(), false);
             removeAssignment(task, assignment);
             return false;
         }
@@ -356,6 +354,9 @@ final class TaskScheduler {
         List<TaskState.Ballot> outvoted = task.outvotedBy(agreeing);
         if (scheduling.needs().quorum() > 1 && !task.order().isRerun()) {
             quorumStats.recordDecision(agreeing, outvoted);
+            if (!outvoted.isEmpty()) {
+                selector.rankAll();
+            }
             outvoted.forEach(ballot -> task.dispatchedTask().addHistory(ballot.from() + " was outvoted"));
             task.dispatchedTask()
                     .addHistory(

@@ -3,7 +3,6 @@ package org.gridspace.grid.dispatch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gridspace.job.Scheduling;
 import org.jspecify.annotations.Nullable;
@@ -111,17 +110,22 @@ final class TaskState {
                 && assignments.size() < scheduling.needs().quorum() + MAX_EXTRA_ATTEMPTS;
     }
 
-    /**
-     * Returns whether the task may be assigned to the given worker. Under a quorum, no owner may run the task twice.
-     */
+    /** Returns whether the task may be assigned to the given worker. */
     boolean isEligible(CandidateWorker worker) {
-        Predicate<CandidateWorker> isSame = scheduling.needs().quorum() > 1
-                ? other -> other.reputation() == worker.reputation()
-                : other -> other == worker;
         return worker.supportsJava(order.task().java())
-                && accepts(worker)
-                && assignments.stream().map(TaskAssignment::worker).noneMatch(isSame)
-                && ballots().map(Ballot::from).noneMatch(isSame);
+                && isEligibleOwner(worker.reputation())
+                && askedWorkers().noneMatch(other -> other == worker);
+    }
+
+    /** Returns whether any worker of an owner may be eligible. Under a quorum, no owner may run the task twice. */
+    boolean isEligibleOwner(OwnerReputation owner) {
+        return (!order.isRerun() || context.trusts(owner.owner()))
+                && (scheduling.needs().quorum() == 1 || askedWorkers().noneMatch(other -> other.reputation() == owner));
+    }
+
+    private Stream<CandidateWorker> askedWorkers() {
+        return Stream.concat(
+                assignments.stream().map(TaskAssignment::worker), ballots().map(Ballot::from));
     }
 
     /** Returns whether a result of the worker counts for the current order. */

@@ -1,26 +1,42 @@
 package org.gridspace.grid.dispatch;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.gridspace.job.Owner;
 import org.gridspace.job.WorkerOfferEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the workers that have offered to run a job's tasks and selects the best worker for each task. */
+/**
+ * Tracks the workers that have offered to run a job's tasks and selects the best worker for each task. The workers are
+ * kept in order, so a selection does not visit them all.
+ */
 final class WorkerSelector {
-    /** Maximum number of offers that are read. */
-    static final int MAX_OFFERS = 10_000;
+    /** Maximum number of workers whose offers count at one time. */
+    private static final int MAX_OFFERS = 10_000;
+
+    /** Keeps one owner from displacing all others. */
+    private static final int MAX_OFFERS_PER_OWNER = 2_500;
 
     private static final double UNKNOWN_MILLIS = 1_000;
 
     private final int slotsEach;
     private final DispatchContext context;
+    private final LongSupplier clock;
     private final Map<String, CandidateWorker> workers = new LinkedHashMap<>();
     private final Map<String, OwnerReputation> owners = new LinkedHashMap<>();
-    private List<CandidateWorker> present = List.of();
+    private final Set<CandidateWorker> present = new HashSet<>();
+    private final Map<OwnerReputation, Integer> presentByOwner = new HashMap<>();
+    private final RankedWorkers available = new RankedWorkers();
+    private final RankedWorkers free = new RankedWorkers();
+    private final RankedWorkers idle = new RankedWorkers();
+    private long admitted;
+    private long checkedAtMillis;
     private long inputBytes;
     private long results;
     private double averageMillis = UNKNOWN_MILLIS;
@@ -36,92 +52,150 @@ final class WorkerSelector {
      * Creates a selector without workers.
      *
      * @param slotsEach the number of worker slots that one task occupies
+     * @param clock returns the current time in milliseconds
      */
-    WorkerSelector(int slotsEach, DispatchContext context) {
+    WorkerSelector(int slotsEach, DispatchContext context, LongSupplier clock) {
         this.context = context;
         this.slotsEach = slotsEach;
+        this.clock = clock;
+        this.checkedAtMillis = clock.getAsLong();
     }
 
     /** Sets the total size of the job's inputs in bytes. */
     void setInputBytes(long bytes) {
         inputBytes = bytes;
+        rankAll();
     }
 
     /**
-     * Replaces the current offers with the given ones, which are ordered oldest first. In a grid with credentials, an
-     * offer that no member has signed is ignored.
+     * Applies new offers, which are ordered oldest first. In a grid with credentials, an offer that no member has
+     * signed is ignored.
      */
     void updateOffers(List<WorkerOfferEntry> offers) {
-        var latest = new LinkedHashMap<String, WorkerOfferEntry>();
         for (WorkerOfferEntry offer : offers) {
             // Offers are identified by their secret queue, so that no worker can replace another's offer.
-            if (offer.worker != null
-                    && offer.queue != null
-                    && (workers.containsKey(offer.queue) || admit(offer.worker, offer.queue, offer))) {
-                latest.put(offer.queue, offer);
+            CandidateWorker worker = workers.get(offer.queue);
+            if (Boolean.TRUE.equals(offer.isWithdrawn)) {
+                if (worker != null) {
+                    endOffer(worker);
+                }
+                continue;
+            }
+            worker = worker == null ? admit(offer) : worker;
+            if (worker != null && (present.contains(worker) || addPresent(worker))) {
+                worker.updateOffer(offer, clock.getAsLong());
+                rank(worker);
             }
         }
-        present.forEach(worker -> worker.updateOffer(null));
-        present = workers.values().stream()
-                .filter(worker -> latest.containsKey(worker.queue()))
-                .toList();
-        present.forEach(worker -> worker.updateOffer(latest.get(worker.queue())));
     }
 
-    private boolean admit(String worker, String queue, WorkerOfferEntry offer) {
+    private @Nullable CandidateWorker admit(WorkerOfferEntry offer) {
+        if (offer.worker == null || offer.queue == null) {
+            return null;
+        }
         Owner owner = context.ownerOf(offer);
         if (owner.equals(Owner.UNPROVEN) || context.isForTrustedWorkersOnly() && !context.trusts(owner)) {
-            return false;
+            return null;
         } else if (workers.size() >= 2 * MAX_OFFERS) {
-            workers.values().retainAll(Set.copyOf(present));
+            workers.values().retainAll(present);
         }
-        workers.put(
-                queue,
-                new CandidateWorker(
-                        worker, owners.computeIfAbsent(owner.key(), key -> new OwnerReputation(owner)), offer));
-        return true;
+        OwnerReputation reputation = owners.computeIfAbsent(owner.key(), key -> new OwnerReputation(owner));
+        var worker = new CandidateWorker(admitted++, offer.worker, reputation, offer);
+        workers.put(offer.queue, worker);
+        return worker;
+    }
+
+    private boolean addPresent(CandidateWorker worker) {
+        if (present.size() >= MAX_OFFERS || presentByOwner.getOrDefault(worker.reputation(), 0) >= MAX_OFFERS_PER_OWNER) {
+            return false;
+        }
+        presentByOwner.merge(worker.reputation(), 1, Integer::sum);
+        return present.add(worker);
+    }
+
+    private void endOffer(CandidateWorker worker) {
+        if (present.remove(worker)) {
+            presentByOwner.merge(worker.reputation(), -1, Integer::sum);
+            worker.endOffer();
+            rank(worker);
+        }
+    }
+
+    /** Ends all offers. */
+    void endOffers() {
+        List.copyOf(present).forEach(this::endOffer);
+    }
+
+    /** Ends the offers of silent workers. Must be called several times per second while the master can receive offers. */
+    void endSilentOffers() {
+        long now = clock.getAsLong();
+        if (now - checkedAtMillis > WorkerOfferEntry.BUSY_PAUSE_MILLIS) {
+            present.forEach(worker -> worker.excuseSilence(now));
+        }
+        checkedAtMillis = now;
+        present.stream().filter(worker -> worker.isSilent(now)).toList().forEach(this::endOffer);
+    }
+
+    /** Brings the order up to date with the average duration of tasks and the reputations of owners. */
+    void rankAll() {
+        present.forEach(this::rank);
+    }
+
+    private void rank(CandidateWorker worker) {
+        available.update(worker, worker.isAvailable(), 0);
+        free.update(worker, worker.hasCapacity(slotsEach), worker.expectedMillis(averageMillis, inputBytes));
+        idle.update(worker, worker.isIdle(slotsEach), 0);
     }
 
     /**
      * Returns the eligible worker with free capacity that is expected to deliver a result first, or null if there is
-     * none.
+     * none. The worker on which the task has failed is chosen only if no other is eligible.
      */
     @Nullable
-    Choice pick(Predicate<CandidateWorker> eligible) {
-        CandidateWorker best = null;
-        double bestMillis = Double.MAX_VALUE;
-        int among = 0;
-        for (CandidateWorker each : present) {
-            if (each.hasCapacity(slotsEach) && eligible.test(each)) {
-                among++;
-                double millis = each.expectedMillis(averageMillis, inputBytes);
-                best = millis < bestMillis ? each : best;
-                bestMillis = Math.min(millis, bestMillis);
-            }
-        }
-        String rank =
-                among == 1 ? "the only one that is eligible and free" : "the fastest of " + among + " eligible workers";
+    Choice pick(TaskState task) {
+        Predicate<CandidateWorker> elsewhere = worker -> task.isEligible(worker) && !task.hasFailedAt(worker);
+        boolean hasOther = available.best(task::isEligibleOwner, elsewhere) != null;
+        CandidateWorker best = free.best(task::isEligibleOwner, hasOther ? elsewhere : task::isEligible);
+        String rank = free.size() == 1
+                ? "the only one that is free"
+                : "the fastest eligible one of " + free.size() + " free workers";
         return best == null ? null : new Choice(best, rank + ": " + best.reasons(inputBytes));
     }
 
     boolean hasCapacity() {
-        return present.stream().anyMatch(each -> each.hasCapacity(slotsEach));
+        return free.size() > 0;
     }
 
-    /** Returns whether an eligible worker would start a task immediately. */
-    boolean hasIdle(Predicate<CandidateWorker> eligible) {
-        return present.stream().anyMatch(each -> each.isIdle(slotsEach) && eligible.test(each));
+    /** Returns whether an eligible worker would start the task immediately. */
+    boolean hasIdle(TaskState task) {
+        return idle.best(task::isEligibleOwner, task::isEligible) != null;
     }
 
     /** Returns whether there is an eligible worker, whether or not it currently has capacity. */
-    boolean hasEligible(Predicate<CandidateWorker> eligible) {
-        return present.stream().anyMatch(each -> each.isAvailable() && eligible.test(each));
+    boolean hasEligible(TaskState task) {
+        return available.best(task::isEligibleOwner, task::isEligible) != null;
+    }
+
+    void recordAssignment(CandidateWorker worker) {
+        worker.recordAssignment(clock.getAsLong());
+        rank(worker);
+    }
+
+    /** Records an assignment that ended without a result, and whether the worker was at fault. */
+    void recordRecall(CandidateWorker worker, boolean isFault) {
+        worker.recordRecall(isFault);
+        rank(worker);
     }
 
     /** Records a result that arrived the given time after its assignment. */
     void recordResult(CandidateWorker worker, long millis) {
-        worker.recordResult(millis);
+        worker.recordResult(millis, clock.getAsLong());
         averageMillis += (millis - averageMillis) / Math.min(++results, 16);
+        if (results == 1) {
+            rankAll();
+        } else {
+            rank(worker);
+        }
     }
 
     /** Returns whether a task that was assigned the given time ago is slow compared with the finished tasks. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gridspace.grid.dispatch.FakeJob.Sent;
 import org.gridspace.grid.dispatch.FakeJob.Task;
@@ -313,5 +314,78 @@ class TaskSchedulerTest {
 
         assertThat(job.attempts()).containsExactly("0 a1", "0 b1", "0 b1");
         assertThat(task.state()).isEqualTo("25");
+    }
+
+    /** Lets time pass in the steps in which the dispatch looks for silent workers. */
+    private void passInSilence(long millis) {
+        for (long passed = 0; passed < millis; passed += 200) {
+            job.nowMillis += 200;
+            scheduler.selector().endSilentOffers();
+        }
+    }
+
+    @Test
+    void offer_ofAWorkerWithoutTasks_countsForThirtySeconds() {
+        start(1, 0, null, false, "a1", "b1");
+        passInSilence(20_000);
+        scheduler.selector().updateOffers(List.of(offer("b1")));
+        passInSilence(11_000);
+
+        submit(0);
+        submit(1);
+
+        assertThat(job.attempts()).containsExactly("0 b1");
+    }
+
+    @Test
+    void quorum_workerStaysSilentAfterAnAssignment_anotherWorkerOfItsOwnerGetsTheTask() {
+        start(2, 0, null, false, "a1", "a2", "b1");
+        submit(0);
+        answer(0, "b1", "25");
+        attempt(0, "a1").isLeased = false;
+
+        passInSilence(3_200);
+        advance(0);
+
+        assertThat(job.attempts()).containsExactly("0 a1", "0 b1", "0 a2");
+    }
+
+    @Test
+    void offer_afterAPauseOfTheMaster_stillCounts() {
+        start(1, 0, null, false, "a1");
+        submit(0);
+        attempt(0, "a1").isLeased = false;
+
+        job.nowMillis += 10_000;
+        scheduler.selector().endSilentOffers();
+        advance(0);
+
+        assertThat(attempt(0, "a1").isClosed).isFalse();
+    }
+
+    @Test
+    void offer_withdrawn_getsNoTask() {
+        start(1, 0, null, false, "a1", "b1");
+        WorkerOfferEntry end = offer("a1");
+        end.isWithdrawn = true;
+        scheduler.selector().updateOffers(List.of(end));
+
+        submit(0);
+        submit(1);
+
+        assertThat(job.attempts()).containsExactly("0 b1");
+    }
+
+    @Test
+    void placement_amongAThousandWorkers_choosesTheOneWithTheInputs() {
+        start(1, 0, null, false, IntStream.range(0, 1_000).mapToObj(i -> "a" + i).toArray(String[]::new));
+        WorkerOfferEntry near = offer("a777");
+        near.inputBytes = 1L << 30;
+        scheduler.selector().setInputBytes(1L << 30);
+        scheduler.selector().updateOffers(List.of(near));
+
+        submit(0);
+
+        assertThat(job.attempts()).containsExactly("0 a777");
     }
 }

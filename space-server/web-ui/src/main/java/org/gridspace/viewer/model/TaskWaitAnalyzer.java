@@ -25,6 +25,8 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.TaskEntry;
+import org.gridspace.job.ThanksEntry;
+import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.viewer.diagnosis.FieldValueFormat;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
@@ -121,6 +123,12 @@ final class TaskWaitAnalyzer {
         } else if (waits && className.equals(WorkerReportEntry.class.getName())) {
             return CompletableFuture.completedFuture(explainer.because(
                     WaitDiagnosis.OK, "The master has read every report of a worker's fault or crash.", ""));
+        } else if (waits && className.equals(WorkerOfferEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    WaitDiagnosis.OK, "The master has read every offer of a worker to run the job's tasks.", ""));
+        } else if (waits && className.equals(ThanksEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    WaitDiagnosis.OK, "The worker has collected every credit for the work of other owners.", ""));
         } else if (waits && className.equals(ControlEntry.class.getName())) {
             return CompletableFuture.completedFuture(explainer.because(
                     WaitDiagnosis.OK,
