@@ -96,8 +96,7 @@ public final class Survey {
                 ended.run();
             }
         };
-        return client.registerPacked(
-                        EventKind.VISIBLE, wanted.templates(), Long.MAX_VALUE, receiver, 0)
+        return client.registerPacked(EventKind.VISIBLE, wanted.templates(), Long.MAX_VALUE, receiver, 0)
                 .thenApply(AcceptedEventRegistration::lease);
     }
 }

@@ -45,7 +45,9 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
      * @param window see {@link JobLifecycle#widenWindow}
      */
     CompletedTaskSpliterator(
-            Spliterator<? extends Callable<T>> tasks, Function<Callable<T>, TaskFuture<T>> submission, IntSupplier window) {
+            Spliterator<? extends Callable<T>> tasks,
+            Function<Callable<T>, TaskFuture<T>> submission,
+            IntSupplier window) {
         super(tasks.estimateSize(), NONNULL);
         this.window = window;
         this.tasks = tasks;
@@ -90,7 +92,9 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
     /** May return null after a while, because a full window may have grown. */
     private @Nullable TaskFuture<T> await() {
         try {
-            return pending.size() < TaskWindow.MIN_TASKS ? done.take() : done.poll(WINDOW_CHECK_SECONDS, TimeUnit.SECONDS);
+            return pending.size() < TaskWindow.MIN_TASKS
+                    ? done.take()
+                    : done.poll(WINDOW_CHECK_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             cancel();
             Thread.currentThread().interrupt();

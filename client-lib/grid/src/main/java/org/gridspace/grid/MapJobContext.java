@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param serializes whether the elements are known to be sent to another process, so that their size matters
  * @param window see {@link JobLifecycle#widenWindow}
  */
-record MapJobContext(Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes, IntSupplier window) {
+record MapJobContext(
+        Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes, IntSupplier window) {
     /** Creates a target whose window never grows. */
     MapJobContext(Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes) {
         this(submitter, scheduling, line, serializes, () -> TaskWindow.MIN_TASKS);

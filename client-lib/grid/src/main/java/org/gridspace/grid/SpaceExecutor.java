@@ -101,7 +101,8 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
 
     @Override
     public <T extends @Nullable Object> Stream<GridFuture<T>> submitAll(Stream<? extends GridCallable<T>> tasks) {
-        var completed = new CompletedTaskSpliterator<T>(tasks.spliterator(), task -> send(future(task)), master::widenWindow);
+        var completed =
+                new CompletedTaskSpliterator<T>(tasks.spliterator(), task -> send(future(task)), master::widenWindow);
         master.progress().expect(completed::unsubmitted);
         return StreamSupport.stream(completed, false).onClose(tasks::close).onClose(completed::cancel);
     }

@@ -10,12 +10,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkerFitTest {
     private static final Map<String, String> WORKER = Map.of(
-            Owner.ATTRIBUTE, "ada ada",
-            "owner", "secret",
-            OfferedJava.ATTRIBUTE, "17 os all, 21 jvm own",
-            JobNeeds.LABELS, "gpu,ssd",
-            JobNeeds.MEMORY, "1000",
-            "slots", "4");
+            Owner.ATTRIBUTE,
+            "ada ada",
+            "owner",
+            "secret",
+            OfferedJava.ATTRIBUTE,
+            "17 os all, 21 jvm own",
+            JobNeeds.LABELS,
+            "gpu,ssd",
+            JobNeeds.MEMORY,
+            "1000",
+            "slots",
+            "4");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -34,8 +40,11 @@ class WorkerFitTest {
             tasks:bo:bo:other::0:::0:5:1          | false | false
             """)
     void meets_always_followsTheWorkersRegistration(String text, boolean asWorker, boolean asLender) {
-        WorkerNeeds needs =
-                SpaceDemand.parse("jobs;1:1:" + text).orElseThrow().wants().get(0).needs();
+        WorkerNeeds needs = SpaceDemand.parse("jobs;1:1:" + text)
+                .orElseThrow()
+                .wants()
+                .get(0)
+                .needs();
 
         assertThat(new WorkerFit(WORKER, false).meets(needs)).isEqualTo(asWorker);
         assertThat(new WorkerFit(WORKER, true).meets(needs)).isEqualTo(asLender);

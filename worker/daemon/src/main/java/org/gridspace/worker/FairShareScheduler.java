@@ -51,7 +51,8 @@ final class FairShareScheduler {
     /** Returns whether tasks that this worker wants may be waiting in the given feed's space. */
     boolean hasTasksIn(SpaceTaskFeed feed) {
         return ready.stream()
-                .anyMatch(source -> source.feed() == feed && !line.declines(source.job().id()));
+                .anyMatch(source ->
+                        source.feed() == feed && !line.declines(source.job().id()));
     }
 
     /** Returns whether the worker would start any task that arrives now, so that there is nothing to choose. */

@@ -134,7 +134,9 @@ final class OfferPublisher {
             if (!(entry instanceof WorkerOfferEntry)) {
                 remove();
             }
-            pauseNanos = lease == null ? MIN_PAUSE_NANOS : Math.max(MIN_PAUSE_NANOS, Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos));
+            pauseNanos = lease == null
+                    ? MIN_PAUSE_NANOS
+                    : Math.max(MIN_PAUSE_NANOS, Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos));
             lease = fresh;
             last = entry;
             writtenAtNanos = System.nanoTime();

@@ -60,7 +60,8 @@ final class AssignmentDispatch implements TaskDispatch {
         this.thread = new ScheduledThreadPoolExecutor(
                 1, DaemonThreads.named("gridspace-assignments-" + name), new ThreadPoolExecutor.DiscardPolicy());
         this.scheduler = schedulerFactory.apply(this::enqueue);
-        this.offers = new OfferCollector(links, job, this::onOffers, this::enqueue, step -> schedule(OFFER_PAUSE_MILLIS, step));
+        this.offers = new OfferCollector(
+                links, job, this::onOffers, this::enqueue, step -> schedule(OFFER_PAUSE_MILLIS, step));
     }
 
     private void enqueue(Runnable step) {

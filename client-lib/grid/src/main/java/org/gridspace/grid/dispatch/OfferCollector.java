@@ -53,7 +53,8 @@ final class OfferCollector {
         take = next; // a take in a space that has been replaced ends with its session
         takingFrom = link.client();
         next.future()
-                .whenComplete((found, failure) -> now.execute(() -> onEnded(next, failure == null ? found.orElse(null) : null)));
+                .whenComplete((found, failure) ->
+                        now.execute(() -> onEnded(next, failure == null ? found.orElse(null) : null)));
     }
 
     private void onEnded(PendingMatch<?> ended, @Nullable List<WorkerOfferEntry> found) {

@@ -106,7 +106,8 @@ final class WorkerSelector {
     }
 
     private boolean addPresent(CandidateWorker worker) {
-        if (present.size() >= MAX_OFFERS || presentByOwner.getOrDefault(worker.reputation(), 0) >= MAX_OFFERS_PER_OWNER) {
+        if (present.size() >= MAX_OFFERS
+                || presentByOwner.getOrDefault(worker.reputation(), 0) >= MAX_OFFERS_PER_OWNER) {
             return false;
         }
         presentByOwner.merge(worker.reputation(), 1, Integer::sum);

@@ -378,7 +378,12 @@ class TaskSchedulerTest {
 
     @Test
     void placement_amongAThousandWorkers_choosesTheOneWithTheInputs() {
-        start(1, 0, null, false, IntStream.range(0, 1_000).mapToObj(i -> "a" + i).toArray(String[]::new));
+        start(
+                1,
+                0,
+                null,
+                false,
+                IntStream.range(0, 1_000).mapToObj(i -> "a" + i).toArray(String[]::new));
         WorkerOfferEntry near = offer("a777");
         near.inputBytes = 1L << 30;
         scheduler.selector().setInputBytes(1L << 30);

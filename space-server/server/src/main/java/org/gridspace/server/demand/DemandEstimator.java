@@ -32,7 +32,8 @@ final class DemandEstimator {
         Map<ByteBuffer, JobProfile> current = new HashMap<>();
         for (JobCensus.Job job : census.jobs()) {
             ByteBuffer id = Objects.requireNonNull(job.entry().value("job"));
-            JobProfile profile = Objects.requireNonNullElseGet(profiles.get(id), () -> new JobProfile(job, credentials));
+            JobProfile profile =
+                    Objects.requireNonNullElseGet(profiles.get(id), () -> new JobProfile(job, credentials));
             current.put(id, profile);
             estimate(job, profile).forEach((needs, slots) -> wanted.merge(needs, slots, SlotCount::plus));
         }
@@ -81,7 +82,8 @@ final class DemandEstimator {
         for (List<Row> alike : groups(topLevel, "queue", "java").values()) {
             String queue = FieldValues.text(alike.get(0), "queue");
             int java = (int) FieldValues.number(alike.get(0), "java", Integer.MAX_VALUE) % JAVA_OFFSET;
-            boolean mustBeTrusted = queue != null && !queue.equals(TaskQueues.OPEN) && !TaskBatch.isContinuationQueue(queue);
+            boolean mustBeTrusted =
+                    queue != null && !queue.equals(TaskQueues.OPEN) && !TaskBatch.isContinuationQueue(queue);
             var slots = new SlotCount(alike.size(), wait ? alike.size() : 0);
             wanted.merge(profile.needs(java, mustBeTrusted), slots, SlotCount::plus);
         }
@@ -118,7 +120,8 @@ final class DemandEstimator {
     /** Groups entries by the encoded values of some fields, so that each value is decoded only once. */
     private static Map<List<@Nullable ByteBuffer>, List<Row>> groups(List<Row> rows, String... fields) {
         return rows.stream()
-                .collect(Collectors.groupingBy(
-                        row -> Arrays.stream(fields).<@Nullable ByteBuffer>map(row::value).toList()));
+                .collect(Collectors.groupingBy(row -> Arrays.stream(fields)
+                        .<@Nullable ByteBuffer>map(row::value)
+                        .toList()));
     }
 }

@@ -67,7 +67,8 @@ final class DemandSmoother {
             });
         }
         List<Want> wants = new ArrayList<>();
-        peaks.forEach((needs, slots) -> wants.add(want(needs, slots.all(), waiting.contains(needs) ? slots.waiting() : 0)));
+        peaks.forEach(
+                (needs, slots) -> wants.add(want(needs, slots.all(), waiting.contains(needs) ? slots.waiting() : 0)));
         return wants;
     }
 
@@ -89,8 +90,11 @@ final class DemandSmoother {
         var surplus = new SlotCount(0, 0);
         int room = SpaceDemand.MAX_CHARS - RESERVED_CHARS;
         for (Want want : wants) {
-            int chars = URLEncoder.encode(";" + want.text(), StandardCharsets.UTF_8).length();
-            if (kept.size() < SpaceDemand.MAX_WANTS - 1 && chars <= room && !want.needs().equals(WorkerNeeds.ANY)) {
+            int chars =
+                    URLEncoder.encode(";" + want.text(), StandardCharsets.UTF_8).length();
+            if (kept.size() < SpaceDemand.MAX_WANTS - 1
+                    && chars <= room
+                    && !want.needs().equals(WorkerNeeds.ANY)) {
                 kept.add(want);
                 room -= chars;
             } else {

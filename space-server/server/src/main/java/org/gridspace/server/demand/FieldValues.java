@@ -28,7 +28,9 @@ final class FieldValues {
     static byte @Nullable [] bytes(Row row, String field) {
         ByteBuffer value = row.value(field);
         try {
-            return value == null ? null : FieldValueTextConverter.bytes(copy(value)).orElse(null);
+            return value == null
+                    ? null
+                    : FieldValueTextConverter.bytes(copy(value)).orElse(null);
         } catch (IllegalArgumentException malformed) {
             return null;
         }

@@ -104,7 +104,10 @@ class DemandMonitorTest {
     }
 
     private Held<QueuedTaskEntry> lease() throws Exception {
-        return client.takeHeld(QueuedTaskEntry.template(job), 0, LONG).future().get().orElseThrow();
+        return client.takeHeld(QueuedTaskEntry.template(job), 0, LONG)
+                .future()
+                .get()
+                .orElseThrow();
     }
 
     private SpaceDemand latest() {
@@ -114,9 +117,8 @@ class DemandMonitorTest {
     private void awaitWants(String... expected) {
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(10))
-                .untilAsserted(() -> assertThat(latest().wants())
-                        .extracting(Want::text)
-                        .containsExactlyInAnyOrder(expected));
+                .untilAsserted(() ->
+                        assertThat(latest().wants()).extracting(Want::text).containsExactlyInAnyOrder(expected));
     }
 
     @Test
@@ -151,8 +153,7 @@ class DemandMonitorTest {
     void task_writtenInATransaction_waitsAfterTheCommit() throws Exception {
         write(spec());
         var space = new RemoteSpace(server.address());
-        Transaction transaction =
-                TransactionFactory.create(new SpaceTransactions(server.address()), LONG).transaction;
+        Transaction transaction = TransactionFactory.create(new SpaceTransactions(server.address()), LONG).transaction;
         space.write(task(job, 0), transaction, LONG);
         awaitWants("1:0:" + ADA);
 

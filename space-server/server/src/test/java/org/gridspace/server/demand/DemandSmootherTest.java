@@ -43,7 +43,8 @@ class DemandSmootherTest {
         int changes = 0;
         for (long now = 0; now < 10_000; now += 20) {
             var needs = WorkerNeeds.of(Purpose.TASKS, "owner" + random.nextInt(), "");
-            changes += smoother.next(Map.of(needs, new SlotCount(1, 1)), true, now).isPresent() ? 1 : 0;
+            changes +=
+                    smoother.next(Map.of(needs, new SlotCount(1, 1)), true, now).isPresent() ? 1 : 0;
         }
 
         assertThat(changes).as("seed %d", SEED).isBetween(20, 35);

@@ -67,7 +67,8 @@ class DemandRegistrationTest {
     static Optional<MemberInfo> registration(GridDiscovery in, String space) {
         return in.members().stream()
                 .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.SPACE) && info.name().equals(space))
+                .filter(info ->
+                        info.kind().equals(MemberInfo.SPACE) && info.name().equals(space))
                 .findFirst();
     }
 
@@ -102,7 +103,8 @@ class DemandRegistrationTest {
 
     @Test
     void durableSpace_afterARestart_registersWithTheRecoveredTasks(@TempDir Path directory) throws Exception {
-        var config = new SpaceHostConfig("durable", network, 0, 0, false, StorageConfig.in(directory, Durability.FSYNC));
+        var config =
+                new SpaceHostConfig("durable", network, 0, 0, false, StorageConfig.in(directory, Durability.FSYNC));
         try (SpaceHost host = SpaceHost.start(config)) {
             submit(host, 3);
         }

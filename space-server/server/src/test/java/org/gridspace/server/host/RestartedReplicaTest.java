@@ -102,7 +102,8 @@ class RestartedReplicaTest {
         try (GridDiscovery discovery = GridDiscovery.open(GridNetwork.loopback(tracker.address()))) {
             await().atMost(SOON)
                     .until(() -> DemandRegistrationTest.registration(discovery, "trio")
-                            .filter(space -> !space.address().endsWith(":" + leader.address().port()))
+                            .filter(space -> !space.address()
+                                    .endsWith(":" + leader.address().port()))
                             .flatMap(SpaceDemand::of)
                             .filter(demand -> demand.waiting() == 4)
                             .isPresent());
