@@ -39,7 +39,7 @@ final class ConnectionOpener extends ByteToMessageDecoder {
     private final Connections.Connection connection;
     private State state;
 
-    /** What the connection is waiting for. */
+    /** The next thing that the connection waits for. */
     private enum State {
         FIRST_BYTE,
         AUTHENTICATION,
