@@ -1,0 +1,186 @@
+package org.gridspace.allocation;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.gridspace.discovery.SpaceDemand.Want;
+import org.gridspace.discovery.WorkerNeeds;
+
+/**
+ * Tracks one {@link Want} of a space, and decides how many workers are called for it. Confined to the allocator's
+ * thread.
+ */
+final class WantState {
+    /** The number of workers that a job gets however small it is, so that one dead or busy worker costs no time. */
+    static final int FEW_WORKERS = 3;
+
+    /** The time after which the number of workers doubles if tasks are still waiting. */
+    static final long STEP_MILLIS = 1_000;
+
+    /** The time for which calls outlast the waiting tasks, so that a job in rounds does not lose them in each round. */
+    private static final long GRACE_MILLIS = 3_000;
+
+    /** The time after which credits, or a quorum that lacks owners, may displace another want again. */
+    private static final long URGENT_AGAIN_MILLIS = 30_000;
+
+    /** The number of owners beyond its quorum that a master needs if results disagree. */
+    private static final int SPARE_OWNERS = 2;
+
+    private static final int MAX_WORKERS = 1 << 20;
+
+    private final SpaceState space;
+    private final WorkerNeeds needs;
+    private final Set<WorkerState> suitable = new HashSet<>();
+    private int called;
+    private int quota;
+    private int peakSlots;
+    private boolean isWaiting;
+    private boolean isActive;
+    private long changedAtMillis;
+    private long steppedAtMillis;
+    private long urgentAtMillis = Long.MAX_VALUE;
+
+    WantState(SpaceState space, WorkerNeeds needs) {
+        this.space = space;
+        this.needs = needs;
+    }
+
+    SpaceState space() {
+        return space;
+    }
+
+    WorkerNeeds needs() {
+        return needs;
+    }
+
+    boolean isForCredits() {
+        return needs.purpose() == WorkerNeeds.Purpose.CREDITS;
+    }
+
+    /** Applies the published numbers. Returns whether the want is larger than ever before. */
+    boolean update(Want want, long nowMillis) {
+        boolean waits = want.waiting() > 0 || isForCredits();
+        if (waits != isWaiting) {
+            isWaiting = waits;
+            isActive = true;
+            changedAtMillis = nowMillis;
+            steppedAtMillis = nowMillis;
+            if (waits) {
+                urgentAtMillis = nowMillis;
+                quota = Math.max(quota, minimum() + space.countBusy(this));
+            }
+        }
+        if (waits) {
+            quota = Math.max(quota, FEW_WORKERS + want.slots() / 2);
+        }
+        boolean hasGrown = want.slots() > peakSlots;
+        peakSlots = Math.max(peakSlots, want.slots());
+        return hasGrown;
+    }
+
+    /** Raises the number of workers while tasks keep waiting, and lowers it when none has waited for a while. */
+    void advance(long nowMillis) {
+        if (isWaiting && nowMillis - steppedAtMillis >= STEP_MILLIS) {
+            steppedAtMillis = nowMillis;
+            quota = Math.min(MAX_WORKERS, 2 * quota);
+        } else if (!isWaiting && nowMillis - changedAtMillis >= GRACE_MILLIS) {
+            isActive = false;
+            quota = 0;
+        }
+    }
+
+    /** Returns the milliseconds until {@link #advance} has something to do, or {@link Long#MAX_VALUE}. */
+    long dueInMillis(long nowMillis) {
+        if (!isActive) {
+            return Long.MAX_VALUE;
+        }
+        return (isWaiting ? steppedAtMillis + STEP_MILLIS : changedAtMillis + GRACE_MILLIS) - nowMillis;
+    }
+
+    /** Returns the number of workers that the want gets even if no task is waiting. */
+    int minimum() {
+        return isForCredits() ? 1 : Math.max(FEW_WORKERS, neededOwners());
+    }
+
+    /** Returns the number of different owners whose workers should be called. */
+    int neededOwners() {
+        return needs.quorum() > 1 ? needs.quorum() + SPARE_OWNERS : 1;
+    }
+
+    /** Returns the number of further workers that should be called, which may be negative. */
+    int missing() {
+        return (isWaiting && !isForCredits() ? quota : minimum()) - called;
+    }
+
+    boolean isWaiting() {
+        return isWaiting;
+    }
+
+    boolean hasWaitedSince(long millis) {
+        return isWaiting && changedAtMillis <= millis;
+    }
+
+    /** Returns whether tasks are waiting, or were waiting a moment ago. */
+    boolean isActive() {
+        return isActive;
+    }
+
+    /** Returns whether the want competes for the workers' time. */
+    boolean competes() {
+        return isWaiting && !isForCredits();
+    }
+
+    /** Returns whether the want may displace another one, because it has not had its first workers since it began to wait. */
+    boolean isUrgent(long nowMillis) {
+        return isWaiting && nowMillis >= urgentAtMillis;
+    }
+
+    /** Records that the want has its first workers. */
+    void markServed(long nowMillis) {
+        urgentAtMillis = isForCredits() || neededOwners() > 1 ? nowMillis + URGENT_AGAIN_MILLIS : Long.MAX_VALUE;
+    }
+
+    void checkSuitable(WorkerState worker) {
+        if (worker.meets(needs)) {
+            suitable.add(worker);
+        } else {
+            suitable.remove(worker);
+        }
+    }
+
+    void forget(WorkerState worker) {
+        suitable.remove(worker);
+    }
+
+    boolean hasSuitableWorkers() {
+        return !suitable.isEmpty();
+    }
+
+    boolean isSuitable(WorkerState worker) {
+        return suitable.contains(worker);
+    }
+
+    /** Returns whether the worker is suitable, and has not recently failed to get a task from the space. */
+    boolean canUse(WorkerState worker) {
+        return suitable.contains(worker) && !space.isFutileFor(worker);
+    }
+
+    /** Returns the number of called workers that the want {@linkplain #canUse can use}. */
+    int called() {
+        return called;
+    }
+
+    void resetCalled() {
+        called = 0;
+    }
+
+    void countCall(long nowMillis) {
+        called++;
+        if (neededOwners() == 1) {
+            markServed(nowMillis);
+        }
+    }
+
+    void uncountCall() {
+        called--;
+    }
+}
