@@ -44,10 +44,15 @@ final class JobExplainer {
             }
             return switch (space.sessions().of(worker.process())) {
                 case DISCONNECTED -> "was killed or has lost its connection";
-                case ABSENT -> "is not connected to the job's space";
+                case ABSENT -> shouldHaveCome(worker, job) ? "is not connected to the job's space" : "";
                 case CONNECTED, UNKNOWN -> "";
             };
         });
+    }
+
+    /** A worker connects to a space only when it is called, and a busy worker may have to serve other spaces first. */
+    private boolean shouldHaveCome(GridWorker worker, JobFindings job) {
+        return job.stalledMillis() >= STALLED_MILLIS && SpaceJobs.busySlots(worker, grid) < worker.slots();
     }
 
     /** Returns the start of a sentence about the tasks that no worker is running. */

@@ -22,6 +22,9 @@ final class WorkerRoster {
     /** The longest time between two looks in which a healthy session cannot have expired. */
     private static final long MAX_GAP_MILLIS = 15_000;
 
+    /** The time after which a tracker no longer lists a killed worker. */
+    private static final long UNLISTED_MILLIS = 45_000;
+
     private final Map<String, Known> known = new LinkedHashMap<>();
 
     private static final class Known {
@@ -40,6 +43,13 @@ final class WorkerRoster {
         Known(GridWorker worker, long now) {
             this.worker = worker;
             this.seenAt = now;
+        }
+
+        /** A worker that is still registered has only left its spaces, or has not needed to reconnect to them. */
+        boolean hasOutlivedItsSessions(long now) {
+            return end.equals(WorkerSummary.SILENT)
+                    ? now - seenAt > UNLISTED_MILLIS
+                    : now - connectedAt > MAX_GAP_MILLIS;
         }
 
         /** A session can also end because its space does, so only a broken connection outweighs a registration. */
@@ -84,6 +94,8 @@ final class WorkerRoster {
             its.sessionUntil = now + left;
         } else if (seen.contains(Presence.DISCONNECTED)) {
             its.end = WorkerSummary.SILENT;
+        } else if (its.isRegistered && its.hasOutlivedItsSessions(now)) {
+            its.end = "";
         } else if (its.end.isEmpty() && seen.contains(Presence.ABSENT) && now - its.connectedAt <= MAX_GAP_MILLIS) {
             its.end = now < its.sessionUntil ? WorkerSummary.LEFT : WorkerSummary.SILENT;
         }

@@ -181,6 +181,25 @@ class JobExplainerTest {
     }
 
     @Test
+    void workerThatHasNotBeenCalled_isBlamedOnlyIfTheJobStallsWhileItIsFree() {
+        SpaceJobs other = space("lab", job("mine", "ken", 0, 2, 0));
+        assertThat(verdictWithoutSession(500).needsAttention()).isFalse();
+        assertThat(verdictWithoutSession(LONG, other).cause()).isEqualTo(JobVerdict.BEHIND_OWNER);
+        assertThat(verdictWithoutSession(LONG).says()).contains("elm", "not connected");
+    }
+
+    private static JobVerdict verdictWithoutSession(long stalledMillis, SpaceJobs... others) {
+        var own = new SpaceJobs(
+                "farm",
+                List.of(job("render", "ada", 0, 0, stalledMillis)),
+                new TaskLeases(List.of(), true),
+                new SpaceSessions(List.of(), true, 0));
+        List<SpaceJobs> grid = new ArrayList<>(List.of(others));
+        grid.add(own);
+        return own.summaries(List.of(worker()), grid).get(0).verdict();
+    }
+
+    @Test
     void killedWorkerThatIsStillRegistered_doesNotCount() {
         isWorkerConnected = false;
         assertThat(verdict(job("render", "ada", 0, 0, 0)).says()).contains("elm was killed");

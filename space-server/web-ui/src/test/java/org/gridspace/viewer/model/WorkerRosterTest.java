@@ -56,6 +56,21 @@ class WorkerRosterTest {
     }
 
     @Test
+    void workerThatLeftASpaceLongBeforeItVanished_hasNoCause() {
+        after(0, elm, session(true, 30_000));
+        assertThat(after(1_000, elm)).containsExactly("idle");
+        after(60_000, elm);
+        assertThat(after(1_000, List.of())).containsExactly("gone unknown");
+    }
+
+    @Test
+    void workerThatStaysRegisteredAfterALostConnection_isPresentAgain() {
+        after(0, elm, session(true, 30_000));
+        assertThat(after(1_000, elm, session(false, 28_000))).containsExactly("gone silent");
+        assertThat(after(60_000, elm)).containsExactly("idle");
+    }
+
+    @Test
     void workerWhoseSessionExpires_isSilent() {
         after(0, elm, session(true, 500));
         assertThat(after(1_000, List.of())).containsExactly("gone silent");
