@@ -3,8 +3,10 @@ package org.gridspace.tracker;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.GridContacts;
 import org.gridspace.discovery.MemberQuery;
+import org.gridspace.discovery.SpaceCalls;
 
 /** Lists the topics that a tracker serves. Stateless. */
 final class Topics {
@@ -15,6 +17,9 @@ final class Topics {
         Map<String, Topic> topics = new HashMap<>();
         topics.put(MemberQuery.TOPIC, new MemberTopic(view));
         topics.put(GridContacts.TOPIC, new ContactTopic(view, new Random()));
+        topics.put(
+                SpaceCalls.TOPIC,
+                new CallTopic(view, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), System.nanoTime()));
         return topics;
     }
 }

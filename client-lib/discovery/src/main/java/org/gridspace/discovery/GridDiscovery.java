@@ -1,7 +1,6 @@
 package org.gridspace.discovery;
 
 import java.io.IOException;
-import java.rmi.server.ExportException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.gridspace.annotation.Internal;
 import org.gridspace.keys.Identity;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
@@ -231,17 +231,26 @@ public final class GridDiscovery implements AutoCloseable {
      * Calls a listener with the current spaces, and again after each change. Calls are made one at a time.
      *
      * @return an object that removes the listener when it is closed
-     * @throws IllegalStateException if this process cannot listen on its local address
      */
-    public synchronized AutoCloseable onSpaces(Consumer<List<FoundSpace>> listener) {
+    public AutoCloseable onSpaces(Consumer<List<FoundSpace>> listener) {
+        return new SpaceListObserver(this, search, watcher(), listener);
+    }
+
+    /**
+     * Tells a worker which spaces it may have to serve, and again after each change. The listener must not block.
+     *
+     * @param status the worker's status, by which trackers choose its spaces
+     */
+    @Internal
+    public SpaceCalls onCalls(Map<String, String> status, Consumer<SpaceCalls.Listing> listener) {
+        return new SpaceCalls(search, network.gossip(), watcher(), status, listener);
+    }
+
+    private synchronized SpaceWatcher watcher() {
         if (watch == null) {
-            try {
-                watch = new SpaceWatcher(this, search, network);
-            } catch (ExportException e) {
-                throw new IllegalStateException("Cannot listen for tracker events on " + network.host(), e);
-            }
+            watch = new SpaceWatcher(search, network);
         }
-        return watch.add(listener);
+        return watch;
     }
 
     /**

@@ -4,16 +4,12 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.rmi.server.ExportException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import net.jini.core.entry.Entry;
 import net.jini.core.event.RemoteEvent;
 import net.jini.core.event.RemoteEventListener;
@@ -27,10 +23,11 @@ import org.gridspace.common.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notifies listeners when the spaces of a grid change. An event from a tracker only triggers a new query; its content
- * is untrusted and is never deserialized. The trackers are also polled every ten seconds in case an event was lost.
+ * Tells observers when the spaces may have changed in a way that no tracker pushes: at a standard lookup service, at a
+ * tracker of the previous release, or in gossip. An event from a lookup service only triggers a new query; its content
+ * is untrusted and is never deserialized. The observers are also called every ten seconds in case an event was lost.
  *
- * <p>Uses one daemon thread, which also calls the listeners. Thread-safe.
+ * <p>The observers run on one daemon thread, which exists only while there is something to poll. Thread-safe.
  */
 final class SpaceWatcher implements DiscoveryListener, RemoteEventListener, AutoCloseable {
     private static final Logger LOG = System.getLogger(SpaceWatcher.class.getName());
@@ -40,45 +37,44 @@ final class SpaceWatcher implements DiscoveryListener, RemoteEventListener, Auto
             | ServiceRegistrar.TRANSITION_MATCH_NOMATCH
             | ServiceRegistrar.TRANSITION_MATCH_MATCH;
 
-    private final GridDiscovery discovery;
+    /** The pause after a query, as a multiple of its duration. It merges events while a lookup service is overloaded. */
+    private static final int PAUSE_FACTOR = 3;
+
+    private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final TrackerDiscovery search;
-    private final Exporter exporter;
-    private final RemoteEventListener stub;
-    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final GridNetwork network;
+    private final List<Observer> observers = new CopyOnWriteArrayList<>();
 
     /** The leases of the event registrations, by registrar. Confined to the watcher's thread. */
-    private final Map<ServiceRegistrar, Lease> leases = new IdentityHashMap<>();
+    private Map<ServiceRegistrar, Lease> leases = Map.of();
 
+    private @Nullable Exporter exporter; // guarded by this, as are all below
+    private @Nullable RemoteEventListener stub;
+    private boolean isRunning;
     private boolean woken;
     private boolean closed;
 
-    private static final class Listener {
-        final Consumer<List<FoundSpace>> consumer;
-
-        /** The spaces that were last reported to this listener. Confined to the watcher's thread. */
-        @Nullable
-        List<FoundSpace> lastReported;
-
-        Listener(Consumer<List<FoundSpace>> consumer) {
-            this.consumer = consumer;
-        }
+    /** Queries the spaces again. */
+    interface Observer {
+        /** May block. Returns whether the observer wants to be polled although no standard lookup service answers. */
+        boolean refresh();
     }
 
-    SpaceWatcher(GridDiscovery discovery, TrackerDiscovery search, GridNetwork network) throws ExportException {
-        this.discovery = discovery;
+    SpaceWatcher(TrackerDiscovery search, GridNetwork network) {
         this.search = search;
-        exporter = JeriExport.forNudges(network.host(), "notify", network.identity());
-        stub = (RemoteEventListener) exporter.export(this);
+        this.network = network;
         search.addDiscoveryListener(this);
         search.onMembers(this::wakeUp);
-        DaemonThreads.start("gridspace-space-watch", this::run);
     }
 
-    AutoCloseable add(Consumer<List<FoundSpace>> consumer) {
-        Listener listener = new Listener(consumer);
-        listeners.add(listener);
+    void add(Observer observer) {
+        observers.add(observer);
         wakeUp();
-        return () -> listeners.remove(listener);
+    }
+
+    void remove(Observer observer) {
+        observers.remove(observer);
     }
 
     @Override
@@ -96,18 +92,27 @@ final class SpaceWatcher implements DiscoveryListener, RemoteEventListener, Auto
         wakeUp();
     }
 
-    private synchronized void wakeUp() {
+    /** Calls the observers soon. Does not block. */
+    synchronized void wakeUp() {
         woken = true;
         notifyAll();
+        if (!isRunning && !closed) {
+            DaemonThreads.start("gridspace-space-watch", this::run);
+            isRunning = true;
+        }
     }
 
     private void run() {
         try {
-            while (awaitWakeUp()) {
-                register();
-                List<FoundSpace> spaces = discovery.spaces();
-                for (Listener listener : listeners) {
-                    notifyListener(listener, spaces);
+            boolean polls = false;
+            while (awaitWakeUp(polls)) {
+                polls = register();
+                long start = System.nanoTime();
+                for (Observer observer : observers) {
+                    polls |= observer.refresh();
+                }
+                if (!leases.isEmpty()) {
+                    TimeUnit.NANOSECONDS.sleep(Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * (System.nanoTime() - start)));
                 }
             }
         } catch (InterruptedException | RejectedExecutionException e) {
@@ -115,56 +120,48 @@ final class SpaceWatcher implements DiscoveryListener, RemoteEventListener, Auto
         }
     }
 
-    private synchronized boolean awaitWakeUp() throws InterruptedException {
+    /** Returns false if the thread is no longer needed. */
+    private synchronized boolean awaitWakeUp(boolean polls) throws InterruptedException {
         long deadline = System.nanoTime() + POLL_NANOS;
-        long left = POLL_NANOS;
+        long left = polls ? POLL_NANOS : 0;
         while (!woken && !closed && left > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
             left = deadline - System.nanoTime();
         }
+        isRunning = !closed && (woken || polls);
         woken = false;
-        return !closed;
+        return isRunning;
     }
 
-    private static void notifyListener(Listener listener, List<FoundSpace> spaces) {
-        List<FoundSpace> before = listener.lastReported;
-        if (before != null && addresses(before).equals(addresses(spaces))) {
-            return;
-        }
-        listener.lastReported = spaces;
-        try {
-            listener.consumer.accept(spaces);
-        } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "A listener for changes of spaces threw an exception", e);
-        }
-    }
-
-    private static List<Object> addresses(List<FoundSpace> spaces) {
-        List<Object> addresses = new ArrayList<>();
-        spaces.forEach(space -> addresses.add(space.address()));
-        return addresses;
-    }
-
-    /** Registers for events with every tracker, or renews the existing registration. */
-    private void register() {
-        List<ServiceRegistrar> registrars = List.of(search.getRegistrars());
-        Set<ServiceRegistrar> gone = Collections.newSetFromMap(new IdentityHashMap<>());
-        gone.addAll(leases.keySet());
-        registrars.forEach(gone::remove);
-        gone.forEach(leases::remove);
+    /** Registers for events with the lookup services that push nothing, or renews the leases. Returns false if there is none. */
+    private boolean register() {
+        List<ServiceRegistrar> registrars = search.plainRegistrars();
+        Map<ServiceRegistrar, Lease> next = new IdentityHashMap<>();
         for (ServiceRegistrar registrar : registrars) {
             Lease lease = leases.get(registrar);
-            discovery
-                    .call(() -> lease == null ? subscribe(registrar) : renewed(lease))
-                    .ifPresentOrElse(fresh -> leases.put(registrar, fresh), () -> leases.remove(registrar));
+            search.call(() -> lease == null ? subscribe(registrar) : renewed(lease))
+                    .ifPresent(fresh -> next.put(registrar, fresh));
         }
+        leases = next;
+        return !registrars.isEmpty();
     }
 
     private Lease subscribe(ServiceRegistrar registrar) throws IOException {
         ServiceTemplate spaces = new ServiceTemplate(null, null, new Entry[] {Peer.ofKind(MemberInfo.SPACE)});
         return registrar
-                .notify(spaces, TRANSITIONS, stub, null, EVENT_LEASE_MILLIS)
+                .notify(spaces, TRANSITIONS, stub(), null, EVENT_LEASE_MILLIS)
                 .getLease();
+    }
+
+    private synchronized RemoteEventListener stub() throws ExportException {
+        if (closed) {
+            throw new ExportException("discovery has been closed");
+        } else if (stub == null) {
+            Exporter fresh = JeriExport.forNudges(network.host(), "notify", network.identity());
+            stub = (RemoteEventListener) fresh.export(this);
+            exporter = fresh;
+        }
+        return stub;
     }
 
     private static Lease renewed(Lease lease) throws Exception {
@@ -174,14 +171,18 @@ final class SpaceWatcher implements DiscoveryListener, RemoteEventListener, Auto
         return lease;
     }
 
-    /** Stops watching. The event registrations at the trackers are left to expire. */
+    /** Stops watching. The event registrations at the lookup services are left to expire. */
     @Override
     public void close() {
+        Exporter exported;
         synchronized (this) {
             closed = true;
+            exported = exporter;
             notifyAll();
         }
         search.removeDiscoveryListener(this);
-        exporter.unexport(true);
+        if (exported != null) {
+            exported.unexport(true);
+        }
     }
 }

@@ -97,7 +97,10 @@ final class SpaceState {
         }
         int kept = called.size() - unneeded.size();
         for (WorkerState worker : unneeded) {
-            if (kept < WantState.FEW_WORKERS && isFutileFor(worker) && isSuitable(worker) && mayKeepTrying.test(worker)) {
+            if (kept < WantState.FEW_WORKERS
+                    && isFutileFor(worker)
+                    && isSuitable(worker)
+                    && mayKeepTrying.test(worker)) {
                 kept++; // a few keep trying, and notice at once when the obstacle is gone
             } else {
                 called.remove(worker);

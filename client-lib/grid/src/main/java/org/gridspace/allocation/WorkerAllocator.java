@@ -171,7 +171,8 @@ public final class WorkerAllocator<K> {
         }
         SpaceState space = want.space();
         for (WorkerState worker : inOrder(
-                want, each -> mayCall(each, want) && (each.hasRoom() || want.isWaiting() && each.spareCall() != null))) {
+                want,
+                each -> mayCall(each, want) && (each.hasRoom() || want.isWaiting() && each.spareCall() != null))) {
             if (want.missing() <= 0) {
                 break;
             } else if (!worker.hasRoom()) {
@@ -186,8 +187,11 @@ public final class WorkerAllocator<K> {
         SpaceState space = want.space();
         int missing = WantState.FEW_WORKERS - space.called().size();
         if (missing > 0 && want.isWaiting()) {
-            Predicate<WorkerState> isSpare = worker ->
-                    space.isFutileFor(worker) && want.isSuitable(worker) && worker.hasRoom() && !worker.serves(space) && isAmongFirst(worker, space);
+            Predicate<WorkerState> isSpare = worker -> space.isFutileFor(worker)
+                    && want.isSuitable(worker)
+                    && worker.hasRoom()
+                    && !worker.serves(space)
+                    && isAmongFirst(worker, space);
             inOrder(want, isSpare).stream().limit(missing).forEach(worker -> space.call(worker, nowMillis));
         }
     }

@@ -69,7 +69,8 @@ final class WorkerGroup {
         owners = nextOwners;
         Map<BitSet, List<WorkerState>> alike = new LinkedHashMap<>();
         for (WorkerState worker : workers) {
-            alike.computeIfAbsent(usable(worker, competing), any -> new ArrayList<>()).add(worker);
+            alike.computeIfAbsent(usable(worker, competing), any -> new ArrayList<>())
+                    .add(worker);
             divide(worker, servedWants(worker), ShareAccount::receive);
         }
         for (List<WorkerState> same : alike.values()) {

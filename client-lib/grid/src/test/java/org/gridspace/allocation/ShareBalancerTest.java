@@ -74,8 +74,9 @@ class ShareBalancerTest {
     @Test
     void owner_withManySpaces_getsOneShare_andEachSpaceIsServed() {
         grid.addWorkers(200);
-        List<UUID> many =
-                IntStream.range(0, 40).mapToObj(i -> grid.addSpace(large("eve"))).toList();
+        List<UUID> many = IntStream.range(0, 40)
+                .mapToObj(i -> grid.addSpace(large("eve")))
+                .toList();
         grid.addOwners(9);
         assertEqualShares(shares(), 10);
         assertThat(many).allMatch(space -> !grid.calledTo(space).isEmpty());

@@ -26,14 +26,15 @@ class WorkerAllocatorTest {
     private final ModelGrid grid = new ModelGrid();
 
     private static Want oneTask(Set<String> trusted, int java, Set<String> labels, int quorum) {
-        return new Want(new WorkerNeeds(Purpose.TASKS, "ada", "ada", "", trusted, java, "", labels, 0, 1, quorum), 1, 1);
+        return new Want(
+                new WorkerNeeds(Purpose.TASKS, "ada", "ada", "", trusted, java, "", labels, 0, 1, quorum), 1, 1);
     }
 
     /** Lets the called workers report that they get no task, as real workers would. */
     private void runWithoutTasks(UUID space, int seconds) {
         for (int i = 0; i < seconds; i++) {
-            grid.workers.forEach(worker ->
-                    worker.change(its -> its.idle = its.calls.contains(space) ? Set.of(space) : Set.of()));
+            grid.workers.forEach(
+                    worker -> worker.change(its -> its.idle = its.calls.contains(space) ? Set.of(space) : Set.of()));
             grid.run(1);
         }
     }

@@ -27,7 +27,9 @@ class WorkerStatusTest {
         var status = new WorkerStatus(
                 ID,
                 Map.of(JobNeeds.LABELS, "x".repeat(64 * 64), JobNeeds.RESTING, "x".repeat(10_000)),
-                IntStream.range(1_000, 2_000).boxed().collect(Collectors.toMap(i -> "x".repeat(60) + i, i -> 1_000_000)),
+                IntStream.range(1_000, 2_000)
+                        .boxed()
+                        .collect(Collectors.toMap(i -> "x".repeat(60) + i, i -> 1_000_000)),
                 ID,
                 true,
                 IntStream.range(0, 1_000).mapToObj(i -> new UUID(0, i)).collect(Collectors.toSet()));
@@ -36,8 +38,8 @@ class WorkerStatusTest {
 
     @Test
     void of_malformedParameters_areIgnoredOrRefused() {
-        WorkerStatus status =
-                WorkerStatus.of(Map.of("id", ID.toString(), "weights", "a=0 b=-1 c d=99999999999 e=2", "slots", "many"));
+        WorkerStatus status = WorkerStatus.of(
+                Map.of("id", ID.toString(), "weights", "a=0 b=-1 c d=99999999999 e=2", "slots", "many"));
         assertThat(status.weights()).isEqualTo(Map.of("e", 2));
         assertThat(status.maxCalls()).isEqualTo(4);
         assertThatIllegalArgumentException().isThrownBy(() -> WorkerStatus.of(Map.of()));

@@ -114,7 +114,7 @@ final class ActiveJobRegistry {
         onOver.accept(job);
     }
 
-    /** Removes all jobs. Called when the connection to the space is lost. */
+    /** Removes all jobs. Called when the connection to the space ends. */
     void forget() {
         jobs.values().forEach(this::end);
         descriptors.invalidateAll();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.gridspace.allocation.WorkerStatus;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.discovery.MemberInfo;
 
@@ -30,8 +31,8 @@ final class EmbeddedWorkerPresence implements WorkerPresence {
     }
 
     @Override
-    public void onSpaces(Consumer<List<RemoteSpace>> listener) {
-        space.thenAccept(named -> listener.accept(List.of(named)));
+    public void onSpaces(WorkerStatus first, Consumer<WantedSpaces> listener) {
+        space.thenAccept(named -> listener.accept(WantedSpaces.permanent(List.of(named))));
     }
 
     @Override

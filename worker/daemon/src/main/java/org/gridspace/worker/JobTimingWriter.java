@@ -121,6 +121,11 @@ final class JobTimingWriter {
         return true;
     }
 
+    /** Returns whether a write is in progress or will start shortly. The repetition of a refused write does not count. */
+    synchronized boolean isWriting() {
+        return !request.isDone() || hasChanged && !request.isCompletedExceptionally();
+    }
+
     /** A job whose tasks were short has a status if it is still open now. */
     private CompletableFuture<Void> checkJob(SpaceClient client) {
         return client.readIfExists(JobEntry.template(job), 0).future().thenAccept(found -> {

@@ -3,18 +3,22 @@ package org.gridspace.worker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.QueuedTaskEntry;
@@ -36,13 +40,13 @@ import org.jspecify.annotations.Nullable;
  *       and one for each additional JDK.
  * </ol>
  *
- * <p>If the connection is lost, the space's tasks are dropped and the feed tries to reconnect every second for as long as a
- * tracker lists the space. Thread-safe.
+ * <p>If the connection is lost, the space's tasks are dropped. The feed reconnects with growing pauses for as long as the
+ * space wants this worker. Thread-safe.
  */
 final class SpaceTaskFeed {
     private static final Logger LOG = System.getLogger(SpaceTaskFeed.class.getName());
     private static final int MAX_PENDING_TAKES = 16;
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Backoff RETRY_NANOS = new Backoff(TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(16));
     private static final String UNREACHABLE = "cannot be reached";
     private static final String DENIED = "does not permit this worker to run its tasks";
     private static final String FULL = "refuses this worker's requests for tasks";
@@ -59,13 +63,18 @@ final class SpaceTaskFeed {
     private final WaitingTakes guestTakes;
     private final WaitingTakes usualTakes;
     private final List<WaitingTakes> laterTakes;
+    private final AtomicInteger commits = new AtomicInteger();
+    private volatile boolean hasTaken;
 
     private Set<UUID> saturatingJobs = Set.of(); // guarded by guestTakes
     private SpaceAddress address; // guarded by this, as are all below
     private @Nullable SpaceClient client;
     private @Nullable JobWatcher board;
-
-    private long triedAtNanos;
+    private Instant since = Instant.EPOCH;
+    private boolean isPermanent = true;
+    private boolean isAsking = true;
+    private long pauseNanos;
+    private long connectAtNanos = System.nanoTime(); // of the next attempt, or of the current connection
     private boolean connecting;
     private String lastWarning = "";
     private boolean closed;
@@ -97,7 +106,6 @@ final class SpaceTaskFeed {
         this.guestTakes = new WaitingTakes(this, javas.get(0), null, this::takenAsGuest);
         this.usualTakes = takesOfOpenQueue(javas.get(0));
         this.laterTakes = javas.stream().skip(1).map(this::takesOfOpenQueue).toList();
-        this.triedAtNanos = System.nanoTime() - RETRY_NANOS;
     }
 
     private WaitingTakes takesOfOpenQueue(TaskJdk java) {
@@ -114,10 +122,7 @@ final class SpaceTaskFeed {
 
     /** Schedules an update of the space's job list, if necessary. Does not block. */
     void beat() {
-        JobWatcher its;
-        synchronized (this) {
-            its = board;
-        }
+        JobWatcher its = board();
         if (its != null && its.isBusy()) {
             its.beat();
         }
@@ -134,35 +139,87 @@ final class SpaceTaskFeed {
         }
     }
 
-    /** Updates the space's address from a tracker listing. */
-    synchronized void listed(SpaceAddress at) {
-        address = at;
+    /** Updates the space's address. If the space has moved or restarted, the pause before reconnecting ends. */
+    synchronized void listed(WantedSpaces.Space space) {
+        if (!space.proxy().address().equals(address) || !space.since().equals(since)) {
+            pauseNanos = 0;
+            connectAtNanos = System.nanoTime();
+        }
+        address = space.proxy().address();
+        since = space.since();
+        isPermanent = space.isPermanent();
     }
 
-    /** Returns whether the feed is connected. A connected feed keeps running even if no tracker lists its space. */
     synchronized boolean isConnected() {
         return client != null;
     }
 
-    /** Connects on a new thread, unless the feed is connected or the last attempt was less than a second ago. */
+    /** Returns whether a task has arrived since the previous call, or a commit is still unanswered. */
+    boolean hasBeenUsed() {
+        boolean result = hasTaken;
+        hasTaken = false;
+        return result || commits.get() > 0;
+    }
+
+    /** Adjusts the number of unanswered commits by {@code more}, which may be negative. */
+    void countCommits(int more) {
+        commits.addAndGet(more);
+    }
+
+    /** Returns whether the space may have tasks that only wait for a free slot of this worker. */
+    boolean mayHaveTasks() {
+        JobWatcher its = board();
+        if (its == null || sharing == null) {
+            return false;
+        }
+        FairShareScheduler scheduler = sharing.scheduler();
+        return scheduler.hasTasksIn(this) || line.freeCapacity() == 0 && (!scheduler.isContested() || its.hasOffer());
+    }
+
+    /** Stops or resumes requesting tasks. The session and the leased tasks are not affected. Calls must not overlap. */
+    void setAsking(boolean is) {
+        JobWatcher its;
+        synchronized (this) {
+            if (isAsking == is || closed) {
+                return;
+            }
+            isAsking = is;
+            its = board;
+        }
+        if (its != null && is) {
+            its.reopen();
+        }
+        if (its != null && (!is || its != board())) { // the connection may have been lost meanwhile
+            its.close();
+        }
+        adjust();
+        beat();
+    }
+
+    private synchronized @Nullable JobWatcher board() {
+        return board;
+    }
+
+    /** Connects on a new thread, unless the feed is connected or is pausing after a failure. */
     synchronized void connectIfDue(long now) {
-        if (client != null || connecting || closed || now - triedAtNanos < RETRY_NANOS) {
+        if (client != null || connecting || closed || now - connectAtNanos < 0) {
             return;
         }
         connecting = true;
-        triedAtNanos = now;
         DaemonThreads.start("gridspace-connect-" + address.name(), this::connect);
     }
 
     private void connect() {
         SpaceAddress target;
+        Level level;
         synchronized (this) {
             target = address;
+            level = isPermanent ? Level.INFO : Level.DEBUG;
         }
         SpaceClient fresh = null;
         try {
             fresh = SpaceClient.connect(target, identity);
-            LOG.log(Level.INFO, "Taking tasks from space " + target);
+            LOG.log(level, "Taking tasks from space " + target);
         } catch (IOException | RuntimeException e) {
             warnOnce(UNREACHABLE, target, e);
         }
@@ -173,7 +230,13 @@ final class SpaceTaskFeed {
             if (!closed && fresh != null) {
                 client = fresh;
                 board = sharing == null ? null : new JobWatcher(this, fresh, sharing, javas);
+                if (board != null && !isAsking) {
+                    board.close();
+                }
                 lastWarning = "";
+                connectAtNanos = System.nanoTime();
+            } else if (target.equals(address)) {
+                pauseBeforeConnecting();
             }
         }
         if (unwanted && fresh != null) {
@@ -184,10 +247,16 @@ final class SpaceTaskFeed {
         }
     }
 
+    /** The random part keeps the workers of a space from returning all at once. */
+    private synchronized void pauseBeforeConnecting() {
+        pauseNanos = RETRY_NANOS.after(pauseNanos);
+        connectAtNanos = System.nanoTime() + ThreadLocalRandom.current().nextLong(pauseNanos / 2, pauseNanos);
+    }
+
     private void warnOnce(String what, SpaceAddress target, Throwable why) {
         boolean first;
         synchronized (this) {
-            first = !what.equals(lastWarning) && !closed;
+            first = !what.equals(lastWarning) && !closed && isAsking;
             lastWarning = what;
         }
         if (first) {
@@ -199,15 +268,16 @@ final class SpaceTaskFeed {
     void adjust() {
         SpaceClient at;
         synchronized (this) {
-            at = closed ? null : client;
+            at = closed || !isAsking ? null : client;
+        }
+        if (at == null) {
+            withdrawTakes();
+            return;
         }
         boolean isPicked = sharing != null
                 && (sharing.scheduler().hasChoice() || sharing.scheduler().isSelective());
-        int room = at == null || isPicked ? 0 : Math.min(MAX_PENDING_TAKES, line.freeCapacity());
+        int room = isPicked ? 0 : Math.min(MAX_PENDING_TAKES, line.freeCapacity());
         usualTakes.withdrawBeyond(room);
-        if (at == null) {
-            return;
-        }
         adjustGuests(at);
         // The take for a further JDK stays when the worker is full, so that it adds no cost to other tasks. Takes are
         // served in order, so it goes first if its last task found no room.
@@ -248,6 +318,7 @@ final class SpaceTaskFeed {
     }
 
     private boolean takenAsGuest(LeasedTask task) {
+        hasTaken = true;
         boolean fits = line.offerGuest(task);
         if (!fits) {
             task.release();
@@ -275,6 +346,7 @@ final class SpaceTaskFeed {
      * queued.
      */
     boolean taken(LeasedTask task) {
+        hasTaken = true;
         boolean fits = line.offer(task);
         if (fits) {
             adjust(); // with many slots, not all takes are outstanding at once
@@ -293,7 +365,9 @@ final class SpaceTaskFeed {
             }
             client = null;
             at = address;
-            triedAtNanos = System.nanoTime();
+            boolean hasLasted = System.nanoTime() - connectAtNanos > pauseNanos;
+            pauseNanos = hasLasted ? 0 : pauseNanos;
+            pauseBeforeConnecting();
         }
         if (!which.isClosed()) { // it may have been closed because this process is exiting
             warnOnce(UNREACHABLE, at, why);
@@ -351,6 +425,7 @@ final class SpaceTaskFeed {
             at = client;
             client = null;
         }
+        jobs.forget();
         if (at != null) {
             at.close();
         }

@@ -57,7 +57,9 @@ final class TaskCommitter {
         Optional<Kind> kind = result == null ? Optional.empty() : Kind.of(result.kind);
         CompletableFuture<Void> committed = commit.get();
         task.timer().onCommit(result, committed);
+        task.feed().countCommits(1);
         committed.whenComplete((done, failure) -> {
+            task.feed().countCommits(-1);
             inFlight.release();
             if (failure == null) {
                 kind.ifPresent(counters::ended);

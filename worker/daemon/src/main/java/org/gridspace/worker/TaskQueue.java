@@ -295,6 +295,16 @@ final class TaskQueue {
         }
     }
 
+    /** Returns the running tasks that are blocked. */
+    List<LeasedTask> blockedTasks() {
+        lock.lock();
+        try {
+            return List.copyOf(blocked);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Returns the blocked tasks if there is no capacity for more tasks of their jobs, otherwise an empty list. */
     List<LeasedTask> stuck() {
         lock.lock();

@@ -93,6 +93,11 @@ final class TimingRecorder {
         });
     }
 
+    /** Returns whether timings for the feed's space are being written, or will be written shortly. */
+    boolean isWritingTo(SpaceTaskFeed feed) {
+        return writers.values().stream().anyMatch(writer -> writer.feed() == feed && writer.isWriting());
+    }
+
     /** Writes the last reports. The future completes when the spaces have answered. */
     CompletableFuture<Void> stop() {
         List<CompletableFuture<?>> last = new ArrayList<>();

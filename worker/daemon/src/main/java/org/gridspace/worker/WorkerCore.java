@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,6 +16,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.vocabulary.DualClockTime;
@@ -58,10 +57,11 @@ final class WorkerCore {
     private final FaultHandler faults;
     private final ExecutorService answers;
     private final TaskOutcomeCounters counters = new TaskOutcomeCounters();
-    private final Map<UUID, SpaceTaskFeed> feeds = new ConcurrentHashMap<>();
+    private final SpaceFeeds feeds;
     private final SlotThreads slotThreads;
     private final ScheduledExecutorService heartbeat =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("gridspace-heartbeat"));
+    private volatile Consumer<SpaceFeeds.Load> loadListener = load -> {};
     private long jobsCheckedAtNanos = System.nanoTime(); // confined to the heartbeat, as is the next field
     private long emptyBeats;
 
@@ -91,6 +91,7 @@ final class WorkerCore {
         overdueTasks = new OverdueTaskMonitor(line, heartbeat, this::refill);
         usageMeter = new UsageMeter(worker.ledger, line, runners);
         timings = new TimingRecorder(name, line.slots(), answers);
+        feeds = new SpaceFeeds(line, timings, answers);
         sharing = new JobWatcher.Context(
                 new FairShareScheduler(line, worker.ledger, this::refill),
                 new OfferPublisher(name, worker.has, line, runners, counters),
@@ -155,25 +156,24 @@ final class WorkerCore {
     }
 
     /**
-     * Takes tasks for the given Java installations, the default one first, from the given spaces. A space that is no longer listed is served
-     * for as long as it stays connected.
+     * Takes tasks from the given spaces. Does not block.
+     *
+     * @param javas the worker's Java installations, the default one first
      */
+    void serve(WantedSpaces wanted, List<TaskJdk> javas) {
+        feeds.serve(
+                wanted,
+                space -> new SpaceTaskFeed(space.proxy(), name, line, runners::end, javas, leasePolicy, sharing));
+    }
+
+    /** Takes tasks from the given spaces, whether or not they have demand. */
     void serve(List<RemoteSpace> spaces, List<TaskJdk> javas) {
-        for (RemoteSpace space : spaces) {
-            SpaceTaskFeed feed = feeds.computeIfAbsent(
-                    space.address().spaceId(),
-                    spaceId -> new SpaceTaskFeed(space, name, line, runners::end, javas, leasePolicy, sharing));
-            feed.listed(space.address());
-            feed.connectIfDue(System.nanoTime());
-        }
-        List<UUID> ids = spaces.stream().map(space -> space.address().spaceId()).toList();
-        feeds.entrySet().removeIf(feed -> {
-            boolean gone = !ids.contains(feed.getKey()) && !feed.getValue().isConnected();
-            if (gone) {
-                feed.getValue().close();
-            }
-            return gone;
-        });
+        serve(WantedSpaces.permanent(spaces), javas);
+    }
+
+    /** Calls the listener with the worker's load at least once a second. The listener must not block. */
+    void onLoad(Consumer<SpaceFeeds.Load> listener) {
+        loadListener = listener;
     }
 
     /** Starts one more task, because a running task is blocked. */
@@ -183,14 +183,21 @@ final class WorkerCore {
     }
 
     /**
-     * Calls the listener every few seconds if usage has been recorded for any owner in that time. The listener may
-     * block.
+     * Sets the listeners for the owners' usage, which may block.
+     *
+     * @param recorded called every few seconds if usage has been recorded in that time
+     * @param publish called when the {@link SharePublishingPolicy} says so
      */
-    void onUsageRecorded(Runnable listener) {
+    void onUsage(Runnable recorded, Runnable publish) {
+        var publishing = new SharePublishingPolicy(SpaceFeeds.nowMillis());
         heartbeat.scheduleWithFixedDelay(
                 () -> {
-                    if (usageMeter.hasChanged()) {
-                        answers.execute(listener);
+                    boolean hasChanged = usageMeter.hasChanged();
+                    if (hasChanged) {
+                        answers.execute(recorded);
+                    }
+                    if (publishing.isDue(hasChanged, feeds.hasWorked(), SpaceFeeds.nowMillis())) {
+                        answers.execute(publish);
                     }
                 },
                 USAGE_REPORT_MILLIS,
@@ -217,7 +224,7 @@ final class WorkerCore {
 
     private void refill() {
         sharing.scheduler().pick();
-        feeds.values().forEach(SpaceTaskFeed::adjust);
+        feeds.all().forEach(SpaceTaskFeed::adjust);
     }
 
     private void beat() {
@@ -240,15 +247,16 @@ final class WorkerCore {
             }
             if (now - jobsCheckedAtNanos > JOB_CHECK_NANOS) {
                 jobsCheckedAtNanos = now;
-                feeds.values().forEach(feed -> feed.jobs().check(now, JOB_IDLE_NANOS));
+                feeds.all().forEach(feed -> feed.jobs().check(now, JOB_IDLE_NANOS));
                 runners.evictIdle();
                 leasePolicy.recover();
                 if (faults.health().needsReview()) {
                     answers.execute(faults.health()::review);
                 }
             }
-            feeds.values().forEach(feed -> feed.connectIfDue(now));
-            feeds.values().forEach(SpaceTaskFeed::beat);
+            feeds.review();
+            loadListener.accept(feeds.load());
+            feeds.all().forEach(SpaceTaskFeed::beat);
             timings.beat(now);
             if (usageMeter.isBusy()) {
                 answers.execute(usageMeter::meter);
@@ -269,7 +277,7 @@ final class WorkerCore {
         faults.journal().close();
         List<CompletableFuture<Void>> released = new ArrayList<>();
         line.close().forEach(task -> released.add(task.release()));
-        feeds.values().forEach(SpaceTaskFeed::stopAsking);
+        feeds.stopAsking();
         line.leasedTasks().forEach(task -> task.stop(LeasedTask.StopReason.WORKER_ENDS));
         slotThreads.end(SLOTS_END_MILLIS); // waits for the tasks that were just stopped
         heartbeat.shutdownNow();
@@ -287,9 +295,9 @@ final class WorkerCore {
         }
     }
 
-    /** Disconnects from the spaces. Must be called after {@link #stop} and after the last call of {@link #serve}. */
+    /** Disconnects from the spaces. Must be called after {@link #stop}. */
     void close() {
-        feeds.values().forEach(SpaceTaskFeed::close);
+        feeds.all().forEach(SpaceTaskFeed::close);
         runners.close();
         usageMeter.meter();
         answers.shutdown();

@@ -5,16 +5,21 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.gridspace.allocation.WorkerStatus;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.common.MachineName;
 import org.gridspace.discovery.MemberInfo;
@@ -25,6 +30,7 @@ import org.gridspace.job.OfferedJava;
 import org.gridspace.job.Owner;
 import org.gridspace.job.Share;
 import org.gridspace.job.TaskQueues;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.ServiceIds;
 import org.gridspace.policy.PolicyProblem;
@@ -41,7 +47,7 @@ import org.gridspace.worker.sandbox.TaskRunner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running worker that is registered with its trackers and takes tasks from every space that they list. Thread-safe.
+ * A running worker that is registered with its trackers and takes tasks from the spaces that want it. Thread-safe.
  *
  * <p>A graceful shutdown returns all leased tasks to their spaces. If the worker is killed, its task leases expire
  * after {@link WorkerConfig#hold} and other workers run the tasks.
@@ -70,6 +76,11 @@ public final class WorkerNode implements AutoCloseable {
     private final @Nullable IdleMonitor watch;
     private final WorkerPresence presence;
     private final Supplier<CompletableFuture<?>> onExit = this::stopAtExit;
+    private final Object spacesLock = new Object();
+    private WantedSpaces wanted = WantedSpaces.NONE; // guarded by spacesLock
+    private volatile WantedSpaces.@Nullable Space home;
+    private volatile WorkerStatus status;
+    private volatile SpaceFeeds.Load load = new SpaceFeeds.Load(false, Set.of());
     private volatile String suspensionReason = "";
     private String busyReason; // guarded by this, as are all below
     private boolean isPaused;
@@ -120,6 +131,7 @@ public final class WorkerNode implements AutoCloseable {
                 answers);
         usual = sandbox.defaultJdk(admission);
         later = sandbox.alternateJdks(config, this::announce);
+        status = newStatus();
         presence = join.apply(info());
     }
 
@@ -213,17 +225,20 @@ public final class WorkerNode implements AutoCloseable {
             watch.start(this::onIdleStateChanged);
         }
         if (!config.alone()) {
-            core.onUsageRecorded(() -> {
-                ledgerPersister.changed();
-                announce();
-            });
+            core.onUsage(this::usageRecorded, this::announce);
         }
         core.begin();
         SpaceClients.addExitAction(onExit);
         if (admission.template().isPresent()) {
-            presence.onSpaces(this::listed);
+            presence.onSpaces(status, this::serve);
+            core.onLoad(this::report);
         }
         LOG.log(Level.INFO, "Worker " + id + " started with " + config.slots() + " slots, " + sandbox.describe());
+    }
+
+    private void usageRecorded() {
+        ledgerPersister.changed();
+        updateStatus();
     }
 
     /** Returns the tasks and writes their last timings before the exiting JVM closes its connections. */
@@ -295,7 +310,24 @@ public final class WorkerNode implements AutoCloseable {
     private synchronized void announce() {
         if (!closed) {
             presence.announce(info());
+            updateStatus();
         }
+    }
+
+    private synchronized void updateStatus() {
+        status = newStatus();
+        report(load);
+    }
+
+    private void report(SpaceFeeds.Load now) {
+        load = now;
+        presence.report(status.withLoad(now.isBusy(), now.idleSpaces()));
+    }
+
+    private WorkerStatus newStatus() {
+        WantedSpaces.Space its = home;
+        Map<String, Integer> weights = ledgerPersister.ledger().effectiveWeights(System.currentTimeMillis());
+        return new WorkerStatus(id, info().attributes(), weights, its == null ? null : its.id(), false, Set.of());
     }
 
     private MemberInfo info() {
@@ -369,8 +401,33 @@ public final class WorkerNode implements AutoCloseable {
         return core.phaseTimes();
     }
 
-    private void listed(List<RemoteSpace> spaces) {
-        core.serve(spaces, Stream.concat(Stream.of(usual), later.stream()).toList());
+    /**
+     * Serves the space of the worker's own node at all times, with or without demand and trackers. Does not block.
+     *
+     * @param space the address of that space, or null if the node has none
+     */
+    public void stayWith(@Nullable SpaceAddress space) {
+        WantedSpaces.Space before = home;
+        if (!Objects.equals(space, before == null ? null : before.proxy().address())
+                && admission.template().isPresent()) {
+            Identity identity = config.network().identity();
+            home = space == null
+                    ? null
+                    : new WantedSpaces.Space(new RemoteSpace(space, null, identity), Instant.now(), true);
+            updateStatus();
+            synchronized (spacesLock) {
+                serve(wanted);
+            }
+        }
+    }
+
+    private void serve(WantedSpaces others) {
+        synchronized (spacesLock) {
+            wanted = others;
+            core.serve(
+                    others.with(home),
+                    Stream.concat(Stream.of(usual), later.stream()).toList());
+        }
     }
 
     /** Returns all tasks, stops the sandbox processes and leaves the grid, within 5 seconds. Idempotent. */

@@ -9,16 +9,23 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.SpaceDemand;
+import org.gridspace.server.demand.DemandMonitor;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 
 /** A space that runs in this process and is registered with the trackers. */
 public record TestSpace(SpaceServer server, GridMember member) implements AutoCloseable {
-    /** Starts a space and waits until it is registered. */
+    /** Starts a space that publishes its demand, and waits until it is registered. */
     public static TestSpace start(GridNetwork network, String name) throws Exception {
         SpaceServer server = startServer(name);
-        return new TestSpace(server, register(network, server.address()));
+        SpaceAddress at = server.address();
+        GridMember member = register(network, at, info(at, SpaceDemand.NONE));
+        var proxy = new RemoteSpace(at);
+        server.watchDemand(new DemandMonitor.Subscriber(
+                null, Runnable::run, demand -> member.replace(info(at, demand), proxy, Map.of())));
+        return new TestSpace(server, member);
     }
 
     static SpaceServer startServer(String name) throws Exception {
@@ -26,8 +33,20 @@ public record TestSpace(SpaceServer server, GridMember member) implements AutoCl
                 new SpaceServerConfig(name, GridNetwork.LOOPBACK, 0, UUID.randomUUID(), ConnectionLimits.standard()));
     }
 
+    private static MemberInfo info(SpaceAddress at, SpaceDemand demand) {
+        return info(at, Map.of(SpaceDemand.ATTRIBUTE, demand.text()));
+    }
+
+    private static MemberInfo info(SpaceAddress at, Map<String, String> attributes) {
+        return new MemberInfo(MemberInfo.SPACE, at.name(), at.spaceId(), at.host() + ":" + at.port(), attributes);
+    }
+
+    /** Registers a space without its demand, as the previous release does. */
     static GridMember register(GridNetwork network, SpaceAddress at) throws Exception {
-        var info = new MemberInfo(MemberInfo.SPACE, at.name(), at.spaceId(), at.host() + ":" + at.port(), Map.of());
+        return register(network, at, info(at, Map.of()));
+    }
+
+    private static GridMember register(GridNetwork network, SpaceAddress at, MemberInfo info) throws Exception {
         GridMember member = GridMember.join(network, info, new RemoteSpace(at));
         assertThat(member.awaitRegistered(TestGrid.PATIENCE)).isTrue();
         return member;

@@ -202,6 +202,9 @@ final class NodeServices implements AutoCloseable {
         worker.reconcile(
                 config == null ? null : List.of(config, Node.stamp(config.policy())),
                 () -> workerMetrics.count(workerStarter.start(Objects.requireNonNull(config), isPaused())));
+        worker.running()
+                .ifPresent(its ->
+                        its.stayWith(space.running().map(SpaceHost::address).orElse(null)));
         synchronized (this) {
             pause(isPaused);
         }

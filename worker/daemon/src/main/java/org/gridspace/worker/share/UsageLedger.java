@@ -2,6 +2,7 @@ package org.gridspace.worker.share;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -21,6 +22,7 @@ public final class UsageLedger {
     private static final long USE_HALF_LIFE = TimeUnit.MINUTES.toMillis(5);
     private static final long DEBT_HALF_LIFE = TimeUnit.DAYS.toMillis(7);
     private static final long MAX_OWED = TimeUnit.DAYS.toMillis(1);
+    private static final long MIN_NOTABLE_DEBT = TimeUnit.SECONDS.toMillis(1);
     private static final long JOB_HALF_LIFE = TimeUnit.SECONDS.toMillis(30);
 
     /**
@@ -152,6 +154,20 @@ public final class UsageLedger {
                         .thenComparingLong(Share::owedMillis)
                         .reversed())
                 .toList();
+    }
+
+    /**
+     * Returns the weights by {@linkplain Owner#isCalled owner name} or key. An owner to whom the worker owes time goes
+     * first, and therefore has the maximum weight.
+     */
+    public synchronized Map<String, Integer> effectiveWeights(long now) {
+        Map<String, Integer> all = new HashMap<>(weights);
+        accounts.forEach((key, account) -> {
+            if (account.owed.at(now) >= MIN_NOTABLE_DEBT) {
+                all.put(key, MAX_WEIGHT);
+            }
+        });
+        return all;
     }
 
     /** Restores a share that was saved at the given time. */
