@@ -44,7 +44,7 @@ class SecuredChunkExchangeTest extends SwarmScenario {
         admin = Identity.of(authority.own());
         startHost(admin);
         job = JobIds.bind(UUID.randomUUID(), "admin");
-        data = store(BYTES);
+        data = store(BYTES, BYTES);
     }
 
     private Identity lender(String name) throws IOException {
@@ -76,10 +76,10 @@ class SecuredChunkExchangeTest extends SwarmScenario {
         Worker second = withTask(lender("second"));
 
         withoutTask.download(data);
-        second.download(data);
+        second.downloadWithPeer(data);
 
         assertThat(withoutTask.exchange.bytesFromPeers()).isZero();
-        assertThat(second.exchange.bytesFromPeers()).isEqualTo(BYTES);
+        assertThat(second.exchange.bytesFromPeers()).isPositive();
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import javax.net.ssl.SSLException;
 import org.gridspace.client.SpaceClient;
@@ -69,7 +70,28 @@ abstract class SwarmScenario {
         }
 
         ChunkExchange.Share download(Data data) throws IOException {
-            MemoryStorage storage = data.storage();
+            return download(data, () -> true);
+        }
+
+        /** Downloads data of several chunks, of which a peer must send at least one. */
+        void downloadWithPeer(Data data) throws IOException {
+            download(data, () -> exchange.bytesFromPeers() > 0);
+        }
+
+        /** Delays all writes until a condition holds, so that the host cannot finish before a peer has had its turn. */
+        ChunkExchange.Share download(Data data, Callable<Boolean> mayWrite) throws IOException {
+            var storage = new MemoryStorage(data.bytes()) {
+                private volatile boolean isOpen;
+
+                @Override
+                public void write(int blob, int index, byte[] chunk) throws IOException {
+                    if (!isOpen) {
+                        await().until(mayWrite);
+                        isOpen = true;
+                    }
+                    super.write(blob, index, chunk);
+                }
+            };
             ChunkExchange.Share share = exchange.download(client, job, data.blobs(), storage);
             assertThat(storage.isComplete()).isTrue();
             return share;
