@@ -27,7 +27,7 @@ import org.gridspace.wire.Reply;
  * Thread-safe.
  */
 final class CachedInputProvider implements InputProvider {
-    private final InputCache cache;
+    private final InputDownloads downloads;
     private final UnaryOperator<Path> seenByChild;
     private final SpaceClient client;
     private final UUID job;
@@ -39,8 +39,8 @@ final class CachedInputProvider implements InputProvider {
 
     /** @param seenByChild maps a path in the cache to the path that the task sees */
     CachedInputProvider(
-            InputCache cache, UnaryOperator<Path> seenByChild, SpaceClient client, UUID job, Lookup lookup) {
-        this.cache = cache;
+            InputDownloads downloads, UnaryOperator<Path> seenByChild, SpaceClient client, UUID job, Lookup lookup) {
+        this.downloads = downloads;
         this.seenByChild = seenByChild;
         this.client = client;
         this.job = job;
@@ -73,7 +73,7 @@ final class CachedInputProvider implements InputProvider {
         BlobReference captured = BlobReference.parse(input);
         try {
             if (captured != null) {
-                BlobDownload.read(client.pieces(), captured, InputStream::read);
+                new BlobDownload(client.pieces()).read(captured, InputStream::read);
             }
         } catch (IOException | RuntimeException e) {
             if (WorkerFault.in(e) == null) {
@@ -126,7 +126,8 @@ final class CachedInputProvider implements InputProvider {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("the task that requested the input has ended"));
         }
-        InputCache.Loan loan = cache.borrow(wanted, job, InputCache.from(client.pieces()));
+        InputCache.Loan loan =
+                downloads.borrow(List.of(StoredInput.of(wanted)), job, client).get(0);
         borrowed.add(loan);
         return loan.path().thenApply(path -> watch(loan, path));
     }

@@ -41,6 +41,17 @@ interface InputDisk {
         }
     }
 
+    /** Returns the fault of a failed write, which lasts until the disk can store the given number of bytes. */
+    default WorkerFault fault(IOException failure, long bytes) {
+        return new WorkerFault(
+                "cannot write to the disk of the worker's cache: " + failure, failure, () -> !canStore(bytes));
+    }
+
+    /** Returns the fault of a write to a file that another program has deleted. */
+    static WorkerFault deleted(IOException failure) {
+        return new WorkerFault("the worker's cache was deleted while an input was being stored", failure);
+    }
+
     /** The input directory of a sandbox. */
     final class OfSandbox implements InputDisk {
         /** Inodes are counted at most this often, because counting starts a process. */

@@ -24,12 +24,16 @@ record InputIndex(@Nullable Path folder) {
     private static final Logger LOG = System.getLogger(InputIndex.class.getName());
 
     /**
-     * An input that an earlier worker has fetched.
+     * An input that an earlier worker has fetched, or has begun to download.
      *
      * @param place the name of the input's directory
-     * @param files the number of files and directories, as in {@link DiskUsage}
+     * @param files the number of files and directories, as in {@link DiskUsage}; 0 for an unfinished download
      */
     record Kept(String place, InputKey key, int files, long checksum) {
+        boolean isUnfinished() {
+            return files == 0;
+        }
+
         /** Reads all files of the input, and returns whether they are unchanged. */
         boolean isIntact(Path directory) {
             try {
@@ -51,14 +55,21 @@ record InputIndex(@Nullable Path folder) {
         }
         String label = label(key, files);
         try {
+            long checksum = files == 0 ? 0 : CachedFiles.checksum(directory, label);
             if (!Files.isDirectory(folder)) {
                 Files.createDirectory(folder, Os.mode(folder, "rwx------"));
             }
-            Files.writeString(
-                    folder.resolve(directory.getFileName()), CachedFiles.checksum(directory, label) + " " + label);
+            Path record = folder.resolve(directory.getFileName());
+            Files.deleteIfExists(record); // some file systems flush a file that is overwritten
+            Files.writeString(record, checksum + " " + label);
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Cannot add an input to the index of the cache", e);
         }
+    }
+
+    /** Adds a download, so that the successor can verify its chunks by their hashes and continue it. */
+    void addUnfinished(Path directory, InputKey key) {
+        add(directory, key, 0);
     }
 
     /** Records that an input is still in use, which postpones its expiry. */

@@ -26,6 +26,7 @@ import org.gridspace.job.JobKey;
 import org.gridspace.travel.JvmOptionListCodec;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
+import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.protocol.JobProtocol;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxProcess;
@@ -53,7 +54,7 @@ final class JobProcessPool implements TaskRunnerProvider {
     private final IntSupplier places;
     private final CodeCache code = new CodeCache();
     private final HeapSegmentCache segmentCache = HeapSegmentCache.ofHeap();
-    private final InputCache inputs;
+    private final InputDownloads inputs;
     private final Set<JobProcess> alive = ConcurrentHashMap.newKeySet();
     private final Map<ActiveJob, Long> used = new ConcurrentHashMap<>();
     private final GenericKeyedObjectPool<Binding, JobProcess> pool;
@@ -125,12 +126,13 @@ final class JobProcessPool implements TaskRunnerProvider {
      *
      * @param usual the default sandbox, which determines how many processes fit into memory
      * @param places supplies the number of tasks that may currently run
+     * @param peers exchanges chunks with other workers and is closed with the pool, or null to use only the hosts
      * @param threads an executor for blocking work
      */
-    JobProcessPool(Sandbox usual, IntSupplier places, Executor threads) {
+    JobProcessPool(Sandbox usual, IntSupplier places, @Nullable ChunkExchange peers, Executor threads) {
         this.usual = usual;
         this.places = places;
-        this.inputs = InputCache.in(usual, threads);
+        this.inputs = new InputDownloads(InputCache.in(usual, threads), peers, threads);
         var config = new GenericKeyedObjectPoolConfig<JobProcess>();
         config.setMaxTotalPerKey(-1); // the sandbox enforces the limit, so borrowers never wait here
         config.setMaxIdlePerKey(-1);
@@ -219,7 +221,7 @@ final class JobProcessPool implements TaskRunnerProvider {
                             : new ProgramClassPathFiles.Decryption(key.id(), bytes -> protocol.decrypt(bytes, key)),
                     binding.trust.isOwn() && binding.java.admission().isProgramsOwn(),
                     inputs,
-                    binding.client.pieces());
+                    binding.client);
             long fetchNanos = jarNanos + System.nanoTime() - startNanos;
             SandboxProcess sandboxProcess = null;
             boolean isLoaded = false;
@@ -275,6 +277,9 @@ final class JobProcessPool implements TaskRunnerProvider {
             bound.meter();
             alive.remove(bound);
             close(bound.sandboxProcess, bound.program);
+            if (binding.job.isOver()) { // its last task may have fetched an input after the job's end
+                inputs.end(binding.job.id());
+            }
         }
 
         private void close(@Nullable SandboxProcess sandboxProcess, ProgramClassPathFiles program) {
@@ -315,7 +320,7 @@ final class JobProcessPool implements TaskRunnerProvider {
 
     @Override
     public long bytesOf(Set<String> fingerprints) {
-        return inputs.bytesOf(fingerprints);
+        return inputs.cache().bytesOf(fingerprints);
     }
 
     /** Stops all idle processes, because a job's threads may keep running in a process that has no task. */
@@ -328,6 +333,7 @@ final class JobProcessPool implements TaskRunnerProvider {
     @Override
     public void end(ActiveJob job) {
         pool.getKeys().stream().filter(binding -> binding.job == job).forEach(pool::clear);
+        inputs.end(job.id());
     }
 
     /**
@@ -349,6 +355,16 @@ final class JobProcessPool implements TaskRunnerProvider {
     }
 
     @Override
+    public void suspendUploads(boolean is) {
+        inputs.suspendUploads(is);
+    }
+
+    @Override
+    public TransferStats transfers() {
+        return inputs.stats();
+    }
+
+    @Override
     public int size() {
         return pool.getNumActive() + pool.getNumIdle();
     }
@@ -356,5 +372,6 @@ final class JobProcessPool implements TaskRunnerProvider {
     @Override
     public void close() {
         pool.close();
+        inputs.close();
     }
 }

@@ -11,15 +11,17 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.FolderArchiver.FileQuota;
-import org.gridspace.client.piece.Pieces;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.job.ContentKey;
 import org.gridspace.travel.ClassPathEntry;
@@ -61,24 +63,37 @@ final class ProgramClassPathFiles implements AutoCloseable {
      * @throws CodeCache.CodeUnavailableException if an entry cannot be fetched
      */
     static ProgramClassPathFiles borrow(
-            UUID job, byte[] jar, @Nullable Decryption decryption, boolean isProgramsOwn, InputCache cache, Pieces from)
+            UUID job,
+            byte[] jar,
+            @Nullable Decryption decryption,
+            boolean isProgramsOwn,
+            InputDownloads downloads,
+            SpaceClient client)
             throws CodeCache.CodeUnavailableException, InterruptedException {
         var files = new ProgramClassPathFiles();
         boolean complete = false;
         try {
             List<ClassPathEntry> parts = ClassPathListCodec.in(jar);
+            InputCache cache = downloads.cache();
+            Map<Integer, StoredInput> stored = new LinkedHashMap<>(); // by position in the class path
             for (int i = 0; i < parts.size(); i++) {
                 ClassPathEntry part = parts.get(i);
+                int position = files.borrowed.size() + stored.size();
                 if (part.stored().startsWith(FILE)) {
                     files.borrowed.add(own(job, part, isProgramsOwn, cache));
                 } else if (decryption != null
                         && i + 1 < parts.size()
                         && parts.get(i + 1).completes(part)) {
-                    files.borrowed.add(merged(job, part, parts.get(++i), decryption, cache, from));
-                } else if (!part.isSealed() || decryption != null) {
-                    files.borrowed.add(stored(job, part, part.isSealed() ? decryption : null, cache, from));
+                    stored.put(position, merged(part, parts.get(++i), decryption));
+                } else if (!part.isSealed()) {
+                    stored.put(position, open(part));
+                } else if (decryption != null) {
+                    files.borrowed.add(sealed(job, part, decryption, cache, downloads.hosts(client)));
                 }
             }
+            Iterator<InputCache.Loan> loans =
+                    downloads.borrow(List.copyOf(stored.values()), job, client).iterator();
+            stored.keySet().forEach(position -> files.borrowed.add(position, loans.next()));
             for (InputCache.Loan each : files.borrowed) {
                 files.paths.add(each.path().get());
                 files.fileChecks.add(each.watchFiles());
@@ -98,40 +113,38 @@ final class ProgramClassPathFiles implements AutoCloseable {
         }
     }
 
-    private static InputCache.Loan stored(
-            UUID job, ClassPathEntry part, @Nullable Decryption opening, InputCache cache, Pieces from)
-            throws IOException {
+    /** Borrows an encrypted entry. It comes from the hosts, and never from or to another worker. */
+    private static InputCache.Loan sealed(
+            UUID job, ClassPathEntry part, Decryption opening, InputCache cache, BlobSource hosts) throws IOException {
         BlobReference content = blobOf(part);
-        if (opening == null) {
-            return cache.borrow(
-                    new InputCache.InputKey(part.name(), part.isFolder(), content, true), job, InputCache.from(from));
-        }
         if (part.sealedKey().length == 0) { // masters of the previous release seal the jar itself
             byte[] proof = opening.keyId().getBytes(StandardCharsets.UTF_8);
             return cache.borrow(
                     decrypted(content, proof),
                     job,
-                    (wanted, file, quota) -> BlobDownload.read(
-                            from,
-                            content,
-                            in -> Files.write(file, opening.decrypt().apply(in.readAllBytes()))));
+                    (wanted, file, quota) -> hosts.read(
+                            content, in -> Files.write(file, opening.decrypt().apply(in.readAllBytes()))));
         }
         var key = new ContentKey(opening.decrypt().apply(part.sealedKey()));
         return cache.borrow(
                 decrypted(content, key.bytes()),
                 job,
-                (wanted, file, quota) -> BlobDownload.read(from, content, in -> Files.copy(key.decrypting(in), file)));
+                (wanted, file, quota) -> hosts.read(content, in -> Files.copy(key.decrypting(in), file)));
+    }
+
+    private static StoredInput open(ClassPathEntry part) throws IOException {
+        return StoredInput.of(new InputCache.InputKey(part.name(), part.isFolder(), blobOf(part), true));
     }
 
     /** Joins the open and the encrypted part of an entry. The result is cached apart from the open part. */
-    private static InputCache.Loan merged(
-            UUID job, ClassPathEntry open, ClassPathEntry sealed, Decryption opening, InputCache cache, Pieces from)
+    private static StoredInput merged(ClassPathEntry open, ClassPathEntry sealed, Decryption opening)
             throws IOException {
         var key = new ContentKey(opening.decrypt().apply(sealed.sealedKey()));
-        var entry = new SplitClassPathEntry(blobOf(open), blobOf(sealed), key, from);
+        var entry = new SplitClassPathEntry(blobOf(open), blobOf(sealed), key);
         BlobReference content =
                 secretName(open.blob() + " " + sealed.blob(), key.bytes(), entry.maxBytes(open.isFolder()));
-        return cache.borrow(new InputCache.InputKey(open.name(), open.isFolder(), content, true), job, entry);
+        return new StoredInput(
+                new InputCache.InputKey(open.name(), open.isFolder(), content, true), entry.open(), entry::from);
     }
 
     private static BlobReference blobOf(ClassPathEntry part) throws IOException {

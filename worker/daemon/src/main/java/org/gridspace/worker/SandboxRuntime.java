@@ -10,8 +10,8 @@ import org.gridspace.worker.sandbox.SandboxLevel;
 /** Runs a worker's tasks in the processes of a sandbox. Thread-safe. */
 record SandboxRuntime(Sandbox sandbox) implements TaskRuntime {
     @Override
-    public TaskRunnerProvider runners(IntSupplier places, Executor threads) {
-        return new JobProcessPool(sandbox, places, threads);
+    public TaskRunnerProvider runners(WorkerConfig config, IntSupplier places, Executor threads) {
+        return new JobProcessPool(sandbox, places, config.newChunkExchange(), threads);
     }
 
     @Override

@@ -83,7 +83,7 @@ final class SimulatedRuntime implements TaskRuntime, TaskRunnerProvider {
     }
 
     @Override
-    public TaskRunnerProvider runners(IntSupplier places, Executor threads) {
+    public TaskRunnerProvider runners(WorkerConfig config, IntSupplier places, Executor threads) {
         return this;
     }
 

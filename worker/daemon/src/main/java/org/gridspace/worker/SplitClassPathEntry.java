@@ -19,7 +19,6 @@ import java.util.zip.ZipOutputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.FolderArchiver;
 import org.gridspace.client.piece.FolderArchiver.FileQuota;
-import org.gridspace.client.piece.Pieces;
 import org.gridspace.job.ContentKey;
 
 /**
@@ -27,8 +26,7 @@ import org.gridspace.job.ContentKey;
  * finds all resources in one place, just as the submitting program does. The content of both parts is untrusted.
  * Immutable.
  */
-record SplitClassPathEntry(BlobReference open, BlobReference encrypted, ContentKey key, Pieces from)
-        implements InputCache.InputSource {
+record SplitClassPathEntry(BlobReference open, BlobReference encrypted, ContentKey key) {
     private static final int BUFFER_BYTES = 1 << 16;
 
     /** Allows for differences in compression that matter in a small jar. */
@@ -45,17 +43,20 @@ record SplitClassPathEntry(BlobReference open, BlobReference encrypted, ContentK
         return isFolder ? parts : parts + parts / 2 + SPARE_BYTES;
     }
 
-    @Override
-    public void copy(InputCache.InputKey wanted, Path file, FileQuota quota) throws IOException {
-        if (wanted.isFolder()) {
-            BlobDownload.read(from, open, in -> FolderArchiver.read(in, file, open.length(), quota));
-            BlobDownload.read(
-                    from, encrypted, in -> FolderArchiver.add(key.decrypting(in), file, encrypted.length(), quota));
+    /** Returns a source that reads both parts from the given blobs. */
+    InputCache.InputSource from(BlobSource blobs) {
+        return (wanted, file, quota) -> join(blobs, wanted.isFolder(), file, quota);
+    }
+
+    private void join(BlobSource from, boolean isFolder, Path file, FileQuota quota) throws IOException {
+        if (isFolder) {
+            from.read(open, in -> FolderArchiver.read(in, file, open.length(), quota));
+            from.read(encrypted, in -> FolderArchiver.add(key.decrypting(in), file, encrypted.length(), quota));
             return;
         }
         try (var jar = new JarWriter(file, maxBytes(false))) {
-            BlobDownload.read(from, open, jar::add);
-            BlobDownload.read(from, encrypted, in -> jar.add(key.decrypting(in)));
+            from.read(open, jar::add);
+            from.read(encrypted, in -> jar.add(key.decrypting(in)));
         }
     }
 

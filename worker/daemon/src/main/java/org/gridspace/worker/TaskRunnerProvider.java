@@ -64,6 +64,14 @@ interface TaskRunnerProvider extends AutoCloseable {
         return 0;
     }
 
+    /** Returns how much code and data has been downloaded and uploaded. */
+    default TransferStats transfers() {
+        return TransferStats.NONE;
+    }
+
+    /** Stops or resumes all uploads to other workers, without blocking. */
+    default void suspendUploads(boolean is) {}
+
     /** Releases idle resources, because no task will arrive for a while. */
     default void releaseIdle() {}
 

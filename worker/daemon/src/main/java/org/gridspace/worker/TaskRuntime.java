@@ -17,7 +17,7 @@ interface TaskRuntime extends AutoCloseable {
      * @param places supplies the number of tasks that may currently run
      * @param threads an executor for blocking work
      */
-    TaskRunnerProvider runners(IntSupplier places, Executor threads);
+    TaskRunnerProvider runners(WorkerConfig config, IntSupplier places, Executor threads);
 
     /** Returns the Java on which tasks run by default. */
     TaskJdk defaultJdk(TaskAdmissionPolicy admission);

@@ -11,6 +11,7 @@ import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -162,6 +163,12 @@ public record WorkerConfig(
      */
     public boolean alone() {
         return programSecret != null;
+    }
+
+    /** Creates the worker's link to other workers, or returns null if the worker serves only one program. */
+    @Nullable
+    ChunkExchange newChunkExchange() {
+        return alone() ? null : new ChunkExchange(network, lending.uploads());
     }
 
     /** Returns the secret by which the worker recognizes its owner's tasks. */

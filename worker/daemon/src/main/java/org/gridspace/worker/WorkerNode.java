@@ -107,7 +107,7 @@ public final class WorkerNode implements AutoCloseable {
         }
         TaskQueue line = WorkerCore.line(config.slots(), sandbox.maxProcesses(), true);
         ExecutorService answers = WorkerCore.newBlockingExecutor();
-        processPool = sandbox.runners(line::runLimit, answers);
+        processPool = sandbox.runners(config, line::runLimit, answers);
         ledgerPersister = new LedgerPersister(config);
         has = Map.of(
                 "slots",
@@ -282,6 +282,7 @@ public final class WorkerNode implements AutoCloseable {
         if (!why.equals(suspensionReason)) {
             suspensionReason = why;
             core.suspend(!why.isEmpty());
+            processPool.suspendUploads(!why.isEmpty());
             announce();
         }
     }
@@ -340,6 +341,9 @@ public final class WorkerNode implements AutoCloseable {
         attributes.values().removeIf(String::isEmpty);
         attributes.put("sandbox", sandbox.level().toString());
         attributes.put("accepts", admission.acceptsUntrusted() ? "all" : "own");
+        attributes.put(
+                MachineSharingSettings.UPLOAD_ATTRIBUTE,
+                config.lending().uploads().upload().toString());
         attributes.put("owner", admission.owner());
         attributes.put(ProgramTravel.ATTRIBUTE, ProgramTravel.WHOLE);
         attributes.put(TaskQueues.ATTRIBUTE, TaskQueues.VERSION);
@@ -391,6 +395,11 @@ public final class WorkerNode implements AutoCloseable {
     /** Returns the worker's statistics. */
     public WorkerStats stats() {
         return core.stats(processPool.size());
+    }
+
+    /** Returns how much code and data the worker has downloaded and uploaded. */
+    public TransferStats transfers() {
+        return processPool.transfers();
     }
 
     /**

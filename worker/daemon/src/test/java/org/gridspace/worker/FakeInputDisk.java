@@ -23,6 +23,11 @@ class FakeInputDisk implements InputDisk {
         return new InputCache(this, Duration.ofMinutes(1), threads);
     }
 
+    /** Returns downloads into an empty cache on this disk, which use no other workers. */
+    InputDownloads downloads(Executor threads) {
+        return new InputDownloads(cache(threads), null, threads);
+    }
+
     @Override
     public Path folder() throws IOException {
         return Files.createDirectories(folder);

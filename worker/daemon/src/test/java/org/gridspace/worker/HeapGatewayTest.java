@@ -106,7 +106,7 @@ class HeapGatewayTest {
                 client,
                 new TaskQueue(1, 1, 0));
         var inputs = new CachedInputProvider(
-                new FakeInputDisk(folder).cache(threads),
+                new FakeInputDisk(folder).downloads(threads),
                 path -> path,
                 client,
                 job,

@@ -67,7 +67,7 @@ class InputCacheTest {
         server = SpaceServer.start(
                 new SpaceServerConfig("inputs", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         client = SpaceClient.connect(server.address());
-        pieces = InputCache.from(client.pieces());
+        pieces = InputCache.from(new BlobDownload(client.pieces()));
         disk = new FakeInputDisk(folder);
         disk.freeBytes = 100 * SIZE;
         cache = disk.cache(threads);
@@ -168,7 +168,8 @@ class InputCacheTest {
         Pieces broken = new Pieces(() -> {
             throw new OutOfMemoryError("heap");
         });
-        assertThatThrownBy(() -> get(cache.borrow(wanted, UUID.randomUUID(), InputCache.from(broken))))
+        assertThatThrownBy(
+                        () -> get(cache.borrow(wanted, UUID.randomUUID(), InputCache.from(new BlobDownload(broken)))))
                 .hasCauseInstanceOf(OutOfMemoryError.class);
         assertThat(get(cache.borrow(wanted, UUID.randomUUID(), pieces))).hasSize(SIZE);
     }
@@ -183,12 +184,12 @@ class InputCacheTest {
     /** Otherwise the slot would return the task, only for another worker to take it. */
     @Test
     void open_workerThatCantTellItsRoom_refusesWithTheReason() throws Exception {
-        InputCache forbidden = new FakeInputDisk(folder) {
+        InputDownloads forbidden = new FakeInputDisk(folder) {
             @Override
             public long freeBytes() {
                 throw new SecurityException("getFileStoreAttributes");
             }
-        }.cache(threads);
+        }.downloads(threads);
         var inputs = new CachedInputProvider(
                 forbidden,
                 path -> path,
@@ -420,7 +421,7 @@ class InputCacheTest {
     void open_withoutRoom_isAFaultOnlyIfTheDataExists() throws Exception {
         List<WorkerFault> faults = new CopyOnWriteArrayList<>();
         InputProvider inputs = new CachedInputProvider(
-                        cache,
+                        new InputDownloads(cache, null, threads),
                         path -> path,
                         client,
                         UUID.randomUUID(),

@@ -46,7 +46,7 @@ class ProgramClassPathFilesTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private SpaceServer server;
     private SpaceClient client;
-    private InputCache cache;
+    private InputDownloads downloads;
     private JobKey owner;
 
     @BeforeEach
@@ -54,7 +54,7 @@ class ProgramClassPathFilesTest {
         server = SpaceServer.start(
                 new SpaceServerConfig("programs", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         client = SpaceClient.connect(server.address());
-        cache = new FakeInputDisk(Files.createDirectory(folder.resolve("cache"))).cache(threads);
+        downloads = new FakeInputDisk(Files.createDirectory(folder.resolve("cache"))).downloads(threads);
         owner = JobKey.derive(new UUID(1, 2), null, OwnerSecret.load(folder.resolve("secret")));
     }
 
@@ -87,8 +87,8 @@ class ProgramClassPathFilesTest {
                 jar(parts),
                 by == null ? null : new ProgramClassPathFiles.Decryption(by.id(), by::open),
                 by != null,
-                cache,
-                client.pieces());
+                downloads,
+                client);
     }
 
     @Test
@@ -241,8 +241,8 @@ class ProgramClassPathFilesTest {
                         jar,
                         new ProgramClassPathFiles.Decryption(owner.id(), owner::open),
                         false,
-                        cache,
-                        client.pieces()))
+                        downloads,
+                        client))
                 .isInstanceOf(CodeCache.CodeUnavailableException.class)
                 .hasMessageContaining("files of this machine");
         assertThat(folder.resolve("cache")).isEmptyDirectory();

@@ -156,9 +156,9 @@ class TaskGatewayTest {
         spec.keyId = key.id();
         task.belongsTo(JobDescriptor.of(client, entry.job, spec, secret).join(), key);
         SubtaskManager subtasks = new SubtaskManager(task, client, new TaskQueue(1, 1, 0));
-        var cache = new FakeInputDisk(folder).cache(writers);
+        var downloads = new FakeInputDisk(folder).downloads(writers);
         CachedInputProvider inputs = new CachedInputProvider(
-                cache,
+                downloads,
                 path -> path,
                 client,
                 entry.job,

@@ -84,8 +84,8 @@ class WorkerFaultIT {
         final TaskQueue line = WorkerCore.line(2, 2, true);
         final FaultHandler faults = FaultHandler.create("faulty", line, new CrashJournal(null, "", ""), () -> {});
         final ExecutorService threads = WorkerCore.newBlockingExecutor();
-        final JobProcessPool pool = new JobProcessPool(sandbox, line::runLimit, threads);
-        final InputCache cache = disk.cache(threads);
+        final JobProcessPool pool = new JobProcessPool(sandbox, line::runLimit, null, threads);
+        final InputDownloads downloads = disk.downloads(threads);
         final WorkerCore core;
         volatile int throwsOnTask = -1;
 
@@ -120,7 +120,7 @@ class WorkerFaultIT {
 
         @Override
         public InputProvider inputs(SpaceClient client, UUID job, InputProvider.Lookup lookup) {
-            return new CachedInputProvider(cache, sandbox::pathInSandbox, client, job, lookup);
+            return new CachedInputProvider(downloads, sandbox::pathInSandbox, client, job, lookup);
         }
 
         @Override

@@ -173,7 +173,8 @@ record NodeSettingsFile(Path file, boolean isNamed, Map<String, List<String>> gi
                 throw errorAtLine(number, value + " is not a valid path on this system");
             }
         }
-        return Set.of("none", "auto", "idle", "always").contains(value.toLowerCase(Locale.ROOT))
+        return Set.of("none", "auto", "idle", "always", "lan", "all", "unlimited")
+                                .contains(value.toLowerCase(Locale.ROOT))
                         && option.paramLabel().contains("|")
                 ? value.toLowerCase(Locale.ROOT)
                 : value;

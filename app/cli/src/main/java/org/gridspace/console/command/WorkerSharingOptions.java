@@ -2,14 +2,17 @@ package org.gridspace.console.command;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.gridspace.common.ByteSizes;
 import org.gridspace.worker.MachineSharingSettings;
 import org.gridspace.worker.idle.DailyTimeWindow;
 import org.gridspace.worker.idle.RunConditions;
+import org.gridspace.worker.peer.PeerSettings;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -17,6 +20,8 @@ import picocli.CommandLine.Option;
 final class WorkerSharingOptions {
     private static final String ALWAYS = "always";
     private static final String IDLE = "idle";
+    private static final String UNLIMITED = "unlimited";
+    private static final long MIN_UPLOAD_RATE = 64 << 10;
     private static final long DEFAULT_IDLE_AFTER_MILLIS = 60_000;
     private static final double DEFAULT_IDLE_LOAD = 0.5;
 
@@ -73,6 +78,21 @@ final class WorkerSharingOptions {
             description = "Time of day during which to run tasks, such as 19:30-07:00. Default: all day.")
     private @Nullable String hours;
 
+    @Option(
+            names = "--upload",
+            paramLabel = "none|lan|all",
+            description = "Workers to which this worker uploads the code and inputs of the jobs that it runs. With lan,"
+                    + " only workers on the local network get them. The worker downloads from other workers in any"
+                    + " case. Default: lan, or none with GRIDSPACE_SECURITY=1.")
+    private String upload = defaultUpload().toString();
+
+    @Option(
+            names = "--upload-rate",
+            paramLabel = "SIZE|unlimited",
+            description = "Maximum data per second to upload to other workers, such as 512kb or 10mb; a bare number"
+                    + " means bytes. Default: unlimited.")
+    private String uploadRate = UNLIMITED;
+
     MachineSharingSettings lending() {
         boolean isIdle = when.equals(IDLE);
         if (!isIdle && !when.equals(ALWAYS)) {
@@ -84,6 +104,7 @@ final class WorkerSharingOptions {
                 ? DailyTimeWindow.ALL
                 : UsageErrors.checking("--hours", DailyTimeWindow::parse).apply(hours);
         Duration after = Duration.ofMillis(Objects.requireNonNullElse(afterMillis, DEFAULT_IDLE_AFTER_MILLIS));
+        PeerSettings uploads = uploads();
         return UsageErrors.validate(() -> new MachineSharingSettings(
                 weights,
                 Set.copyOf(labels),
@@ -92,6 +113,29 @@ final class WorkerSharingOptions {
                         after,
                         Objects.requireNonNullElse(load, DEFAULT_IDLE_LOAD),
                         Objects.requireNonNullElse(onBattery, !isIdle),
-                        daily)));
+                        daily),
+                uploads));
+    }
+
+    /** The policy of a worker under a security manager allows no incoming connections unless the user asks for them. */
+    @SuppressWarnings("removal")
+    private static PeerSettings.Upload defaultUpload() {
+        return System.getSecurityManager() == null ? PeerSettings.DEFAULT.upload() : PeerSettings.Upload.NONE;
+    }
+
+    private PeerSettings uploads() {
+        PeerSettings.Upload to = Arrays.stream(PeerSettings.Upload.values())
+                .filter(each -> each.toString().equals(upload))
+                .findAny()
+                .orElseThrow(() -> UsageErrors.of("--upload " + upload + ": must be none, lan or all"));
+        if (uploadRate.equals(UNLIMITED)) {
+            return new PeerSettings(to, 0);
+        }
+        long rate = UsageErrors.checking("--upload-rate", ByteSizes::parse).apply(uploadRate);
+        if (rate < MIN_UPLOAD_RATE) {
+            throw UsageErrors.of("--upload-rate " + uploadRate + ": must be at least " + (MIN_UPLOAD_RATE >> 10)
+                    + "kb, or unlimited; to upload nothing, use --upload none");
+        }
+        return new PeerSettings(to, rate);
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,28 +52,57 @@ final class InboundCheck {
                             + source + ", so their ports were not checked",
                     "if other machines cannot reach them, set `host = " + source + "`"));
         }
-        boolean serves = own.stream().anyMatch(port -> !port.purpose().equals("gossip"));
-        return probe(check, other, ports, serves);
+        boolean serves = own.stream().anyMatch(port -> !port.purpose().equals("gossip") && !port.isForUploads());
+        return whileOpen(
+                ports.stream().filter(MemberPort::isForUploads).toList(), () -> probe(check, other, ports, serves));
     }
 
     private static List<Finding> defaultPorts(RemoteCheck check, String other, String address) throws IOException {
+        List<MemberPort> ports = Arrays.stream(ServicePort.values())
+                .map(service -> new MemberPort(
+                        new HostPort(address, service.number()),
+                        service == ServicePort.CHUNKS ? MemberPort.UPLOADS : "needed by a host",
+                        false,
+                        true))
+                .toList();
+        return whileOpen(ports, () -> probe(check, other, ports, false));
+    }
+
+    private interface Probe {
+        List<Finding> run() throws IOException;
+    }
+
+    /** Runs a probe while listening on those of the given ports that no other process has opened. */
+    private static List<Finding> whileOpen(List<MemberPort> ports, Probe probe) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
-            List<MemberPort> ports = new ArrayList<>();
-            for (ServicePort service : ServicePort.values()) {
+            for (MemberPort port : ports) {
                 var socket = new ServerSocket();
                 sockets.add(socket);
                 try {
-                    socket.bind(new InetSocketAddress(address, service.number()));
+                    socket.bind(new InetSocketAddress(
+                            port.place().host(), port.place().port()));
                 } catch (IOException e) {
                     Sockets.closeQuietly(socket); // the program that has the port will accept the probe
                 }
-                ports.add(new MemberPort(new HostPort(address, service.number()), "needed by a host", false, true));
             }
-            return probe(check, other, ports, false);
+            return probe.run();
         } finally {
             sockets.forEach(Sockets::closeQuietly);
         }
+    }
+
+    private static Finding blocked(String other, MemberPort port, boolean serves) {
+        String found = other + " cannot connect to " + port.place() + " (" + port.purpose() + ")";
+        if (port.isForUploads()) {
+            return Finding.warning(
+                    NAME,
+                    found + "; this only costs speed, because they download from the hosts instead",
+                    port.opening() + ", or set `upload = none`");
+        }
+        return serves
+                ? Finding.problem(NAME, found, port.opening())
+                : Finding.warning(NAME, found, port.opening() + "; workers and programs also work without it");
     }
 
     /** A blocked port is a problem only if the machine {@code serves} a tracker or a space. */
@@ -89,11 +119,7 @@ final class InboundCheck {
                 if (areOpen[i]) {
                     open.add(port.place().port());
                 } else {
-                    findings.add(new Finding(
-                            NAME,
-                            serves ? Finding.Status.PROBLEM : Finding.Status.WARNING,
-                            other + " cannot connect to " + port.place() + " (" + port.purpose() + ")",
-                            port.opening() + (serves ? "" : "; workers and programs also work without it")));
+                    findings.add(blocked(other, port, serves));
                 }
             }
         }

@@ -9,7 +9,10 @@ import org.gridspace.common.MachineName;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.RemoteCheck;
+import org.gridspace.keys.ServicePort;
 import org.gridspace.vocabulary.HostPort;
+import org.gridspace.worker.MachineSharingSettings;
+import org.gridspace.worker.peer.PeerSettings;
 
 /**
  * A port that a member has published. Immutable.
@@ -19,6 +22,9 @@ import org.gridspace.vocabulary.HostPort;
  * @param isHere whether the member runs on this machine and listens on the port itself
  */
 record MemberPort(HostPort place, String purpose, boolean isNeeded, boolean isHere) {
+    /** The purpose of the port from which other workers download. A worker opens it at its first large download. */
+    static final String UPLOADS = "uploads to other workers";
+
     /** Returns the ports in a member's registration. Values that are not addresses are ignored. */
     static List<MemberPort> of(MemberInfo member) {
         List<MemberPort> ports = new ArrayList<>();
@@ -38,6 +44,9 @@ record MemberPort(HostPort place, String purpose, boolean isNeeded, boolean isHe
             add(ports, ownAddress(member), purpose, isNeeded, isHere);
         } else if (!member.kind().equals(MemberInfo.WORKER)) {
             return ports;
+        } else if (uploads(member)) {
+            String host = MemberInfo.hostOf(member.address());
+            add(ports, HostPort.text(host, ServicePort.CHUNKS.number()), UPLOADS, false, isHere);
         }
         for (List<String> attribute : List.of(
                 List.of(RemoteCheck.ATTRIBUTE, "Jini calls"),
@@ -48,6 +57,15 @@ record MemberPort(HostPort place, String purpose, boolean isNeeded, boolean isHe
             add(ports, member.attributes().getOrDefault(attribute.get(0), ""), attribute.get(1), isNeeded, isHere);
         }
         return ports;
+    }
+
+    private static boolean uploads(MemberInfo worker) {
+        String to = worker.attributes().get(MachineSharingSettings.UPLOAD_ATTRIBUTE);
+        return to != null && !to.equals(PeerSettings.Upload.NONE.toString());
+    }
+
+    boolean isForUploads() {
+        return purpose.equals(UPLOADS);
     }
 
     private static void add(List<MemberPort> ports, String text, String purpose, boolean isNeeded, boolean isHere) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.gridspace.viewer.metrics.Metric;
 import org.gridspace.viewer.metrics.Scrape;
+import org.gridspace.worker.TransferStats;
 import org.gridspace.worker.WorkerNode;
 import org.gridspace.worker.WorkerStats;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 public final class WorkerMetrics {
     private WorkerStats earlier = new WorkerStats(0, 0, 0, 0, 0, 0, 0);
     private Map<String, Duration> earlierTimes = Map.of();
+    private TransferStats earlierTransfers = TransferStats.NONE;
     private @Nullable WorkerNode latest;
 
     /** Counts the tasks of a worker that has just started, in addition to those of its stopped predecessors. */
     public synchronized WorkerNode count(WorkerNode started) {
         earlier = totals();
         earlierTimes = phaseTimes();
+        earlierTransfers = transfers();
         latest = started;
         return started;
     }
@@ -29,6 +32,10 @@ public final class WorkerMetrics {
             latest.phaseTimes().forEach((phase, time) -> times.merge(phase, time, Duration::plus));
         }
         return times;
+    }
+
+    private TransferStats transfers() {
+        return latest == null ? earlierTransfers : earlierTransfers.plus(latest.transfers());
     }
 
     private WorkerStats totals() {
@@ -64,6 +71,10 @@ public final class WorkerMetrics {
         scrape.set(Metric.TASK_LEASES_LOST_TOTAL, totals.lost());
         phaseTimes()
                 .forEach((phase, time) -> scrape.set(Metric.TASK_PHASE_SECONDS_TOTAL, time.toMillis() / 1000.0, phase));
+        TransferStats transfers = transfers();
+        scrape.set(Metric.WORKER_DOWNLOADED_BYTES_TOTAL, transfers.fromPeers(), "peers");
+        scrape.set(Metric.WORKER_DOWNLOADED_BYTES_TOTAL, transfers.fromHosts(), "hosts");
+        scrape.set(Metric.WORKER_UPLOADED_BYTES_TOTAL, transfers.uploaded());
         if (isRunning) {
             scrape.set(Metric.WORKER_ACCEPTING, worker.suspensionReason().isEmpty() ? 1 : 0);
             scrape.set(Metric.WORKER_SLOTS, worker.slots());

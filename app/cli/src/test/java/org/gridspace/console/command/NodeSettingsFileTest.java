@@ -16,6 +16,7 @@ import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.worker.WorkerConfig;
+import org.gridspace.worker.peer.PeerSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,11 +81,20 @@ class NodeSettingsFileTest {
             idle-after = 5m  | idle-after and idle-load require when idle
             replicas = 3     | replicas 3 requires data DIR
             relay-rate = 1k  | relay-rate: the rate of a relay must be at least 64k per second
+            upload = yes     | upload yes: must be none, lan or all
+            upload-rate = 0  | upload-rate 0: must be at least 64kb, or unlimited; to upload nothing, use upload none
             """)
     void read_wrongLine_isNamed(String line, String words) {
         assertThatThrownBy(() -> read("memory = 2g\n" + line + "\nlabel = gpu"))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessage(folder.resolve("node.conf") + ":2: " + words);
+    }
+
+    @Test
+    void read_uploadSettings_reachTheWorker() throws IOException {
+        assertThat(worker(read("slots = 1")).lending().uploads()).isEqualTo(PeerSettings.DEFAULT);
+        assertThat(worker(read("upload = All\nupload-rate = 20m")).lending().uploads())
+                .isEqualTo(new PeerSettings(PeerSettings.Upload.ALL, 20 << 20));
     }
 
     @Test

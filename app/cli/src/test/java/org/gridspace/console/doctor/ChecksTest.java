@@ -22,6 +22,7 @@ import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.RemoteCheck;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Identity;
+import org.gridspace.keys.ServicePort;
 import org.gridspace.testkit.PortReservations;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
@@ -115,6 +116,22 @@ class ChecksTest {
         assertThat(InboundCheck.of(other, "first", ports(MemberInfo.WORKER)))
                 .extracting(Finding::status)
                 .containsExactly(WARNING);
+    }
+
+    @Test
+    void inbound_blockedUploadPort_onlyCostsSpeed() throws Exception {
+        var other = new OtherMachine(HERE, ServicePort.CHUNKS.number());
+        List<MemberPort> ports = new ArrayList<>(ports(MemberInfo.SPACE));
+        ports.addAll(MemberPort.of(member(MemberInfo.WORKER, 1, Map.of("upload", "none"))));
+        assertThat(InboundCheck.of(other, "first", ports))
+                .extracting(Finding::status)
+                .containsExactly(OK);
+
+        ports.addAll(MemberPort.of(member(MemberInfo.WORKER, 1, Map.of("upload", "lan"))));
+        List<Finding> found = InboundCheck.of(other, "first", ports);
+
+        assertThat(found).extracting(Finding::status).containsExactly(WARNING, OK);
+        assertThat(found.get(0).message()).contains(":" + ServicePort.CHUNKS.number(), "only costs speed");
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.gridspace.testkit.BuiltDistribution;
 import org.gridspace.testkit.ShortLivedJvm;
+import org.jspecify.annotations.Nullable;
 
 /** A {@code gridspace} command that runs in a separate process, started the way the launcher starts it. */
 final class Launched implements AutoCloseable {
@@ -111,6 +112,18 @@ final class Launched implements AutoCloseable {
     static Launched program(Path folder, List<String> jvmOptions, Class<?> main, String... args) {
         List<String> command = command(jvmOptions, WITH_TESTS, args);
         command.set(command.indexOf(MAIN), main.getName());
+        return start(folder, command, args);
+    }
+
+    /**
+     * Starts a command, or a test program if {@code main} is not null, with additional JVM options. {@code machine} is
+     * the command prefix that selects the simulated machine.
+     */
+    static Launched on(
+            List<String> machine, Path folder, List<String> jvmOptions, @Nullable Class<?> main, String... args) {
+        var command = new ArrayList<>(machine);
+        command.addAll(command(jvmOptions, WITH_TESTS, args));
+        command.set(command.indexOf(MAIN), main == null ? MAIN : main.getName());
         return start(folder, command, args);
     }
 

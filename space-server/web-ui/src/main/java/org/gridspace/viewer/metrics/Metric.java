@@ -38,6 +38,8 @@ public enum Metric {
     WORKER_SLOTS("Tasks that the worker can run at a time."),
     WORKER_LEASES("Tasks and batches of tasks that the worker has leased."),
     WORKER_SANDBOX_PROCESSES("Sandbox processes that belong to jobs."),
+    WORKER_DOWNLOADED_BYTES_TOTAL("Class paths, inputs and large values that the worker has downloaded.", "source"),
+    WORKER_UPLOADED_BYTES_TOTAL("Class paths, inputs and large values that the worker has sent to other workers."),
     NODE_FAILED_SERVICES("Services that the node should run but cannot.");
 
     private final String help;
