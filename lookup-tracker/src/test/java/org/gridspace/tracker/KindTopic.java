@@ -25,9 +25,13 @@ final class KindTopic implements Topic {
         }));
     }
 
-    /** Starts a tracker that has only this topic. */
+    /** Starts a tracker that has this topic besides its own. */
     static TrackerServer tracker(TrackerConfig config, ConnectionLimits limits) throws IOException {
-        return TrackerServer.start(config, null, limits, view -> Map.of(NAME, new KindTopic(view)));
+        return TrackerServer.start(config, null, limits, view -> {
+            Map<String, Topic> topics = new HashMap<>(Topics.of(view));
+            topics.put(NAME, new KindTopic(view));
+            return topics;
+        });
     }
 
     static Map<String, String> of(String kind) {
