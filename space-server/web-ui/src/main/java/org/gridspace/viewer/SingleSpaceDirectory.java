@@ -1,5 +1,6 @@
 package org.gridspace.viewer;
 
+import org.gridspace.viewer.model.MemberDirectory;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -15,14 +16,14 @@ import org.gridspace.viewer.model.SpaceOverview;
 public final class SingleSpaceDirectory implements SpaceDirectory {
     private final SpaceAddress address;
     private final Identity identity;
-    private final SpaceDirectory grid;
+    private final MemberDirectory grid;
 
     /**
      * Creates a directory for the space at the given address.
      *
      * @param grid provides the hosts and workers; it is closed together with this directory
      */
-    public SingleSpaceDirectory(SpaceAddress address, Identity identity, SpaceDirectory grid) {
+    public SingleSpaceDirectory(SpaceAddress address, Identity identity, MemberDirectory grid) {
         this.identity = identity;
         this.address = address;
         this.grid = grid;

@@ -1,14 +1,16 @@
 package org.gridspace.viewer.diagnosis;
 
+import java.util.List;
 import java.util.Locale;
 
-/** Formats counts, sizes and durations for display. */
+/** Formats counts, sizes, durations and lists of names for display. */
 public final class QuantityFormat {
     private static final long SECOND = 1000;
     private static final long MINUTE = 60 * SECOND;
     private static final long HOUR = 60 * MINUTE;
     private static final long DAY = 24 * HOUR;
     private static final long YEAR = 365 * DAY;
+    private static final int MAX_NAMES = 3;
 
     private QuantityFormat() {}
 
@@ -51,6 +53,26 @@ public final class QuantityFormat {
             return pair(millis / DAY, "days", millis % DAY / HOUR, "h");
         }
         return count(millis / YEAR) + " years";
+    }
+
+    /** Formats a duration that may be far below a second, such as {@code 35 µs} or {@code 2.4 s}. */
+    public static String preciseTime(double millis) {
+        if (millis >= 10_000) {
+            return time((long) millis);
+        } else if (millis >= 999.5) {
+            return String.format(Locale.ROOT, "%.1f s", millis / 1e3);
+        } else if (millis >= 0.9995 || millis == 0) {
+            return String.format(Locale.ROOT, millis < 9.95 && millis > 0 ? "%.1f ms" : "%.0f ms", millis);
+        }
+        return String.format(Locale.ROOT, "%.0f µs", Math.max(1, millis * 1e3));
+    }
+
+    /** Lists the first few distinct names of a non-empty list, such as {@code elm, oak, fir and 3 more}. */
+    public static String names(List<String> all) {
+        List<String> names = all.stream().distinct().toList();
+        int listed = Math.min(MAX_NAMES, names.size() - 1);
+        String last = names.size() == listed + 1 ? names.get(listed) : count(names.size() - listed) + " more";
+        return listed == 0 ? last : String.join(", ", names.subList(0, listed)) + " and " + last;
     }
 
     private static String pair(long large, String unit, long small, String smallUnit) {

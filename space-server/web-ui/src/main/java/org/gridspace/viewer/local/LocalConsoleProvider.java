@@ -1,5 +1,8 @@
 package org.gridspace.viewer.local;
 
+import org.gridspace.viewer.SingleSpaceDirectory;
+import org.gridspace.viewer.model.GridWorker;
+import org.gridspace.viewer.model.MemberDirectory;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
@@ -14,7 +17,9 @@ public final class LocalConsoleProvider implements ConsoleProvider {
     @Override
     public Started start(int port, SpaceAddress space, Identity identity, Supplier<List<MemberInfo>> workers)
             throws IOException {
-        ConsoleServer server = ConsoleServer.startPrivate(port, new LocalSpaceDirectory(space, identity, workers));
+        // No tracker is used, because it would tell every user of the machine where the space is.
+        MemberDirectory members = () -> workers.get().stream().map(GridWorker::of).toList();
+        ConsoleServer server = ConsoleServer.startPrivate(port, new SingleSpaceDirectory(space, identity, members));
         return new Started(server.unlockedUri(), server::close);
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.viewer.model;
 
+import static org.gridspace.viewer.diagnosis.QuantityFormat.names;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
 import static org.gridspace.viewer.diagnosis.WaitDiagnosis.OK;
 import static org.gridspace.viewer.diagnosis.WaitDiagnosis.WARN;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 record SlotContention(String space, JobFindings job, JobSpec spec, List<GridWorker> workers, List<SpaceJobs> grid) {
     /** The part of the leases that other owners must hold for a job that makes progress to count as held back. */
     private static final double MOST = 0.75;
-
-    private static final int MAX_NAMED = 3;
 
     /**
      * Returns what holds the job back, or null if a worker has room for a task or the job gets its share.
@@ -79,7 +78,7 @@ record SlotContention(String space, JobFindings job, JobSpec spec, List<GridWork
                 JobVerdict.BEHIND_OWNER,
                 level,
                 wait + " behind the share of " + (owners.size() == 1 ? "another owner, " : "other owners: ")
-                        + enumeration(owners) + ".",
+                        + names(owners) + ".",
                 full() + " Workers divide their time among owners, but do not interrupt a running task.",
                 "Wait, add workers, or ask the workers' operators for a larger --share. “gridspace shares” shows who"
                         + " has used how much.");
@@ -92,7 +91,7 @@ record SlotContention(String space, JobFindings job, JobSpec spec, List<GridWork
 
     /** Names only the jobs of the same space, because a reader of this space may not have access to others. */
     private String jobs(List<SlotUse> uses) {
-        return enumeration(byFrequency(uses.stream()
+        return names(byFrequency(uses.stream()
                 .map(use ->
                         use.space().equals(space) ? "the job “" + use.job().name() + "”" : "a job in another space")));
     }
@@ -109,13 +108,5 @@ record SlotContention(String space, JobFindings job, JobSpec spec, List<GridWork
                         .thenComparing(Map.Entry.comparingByKey()))
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    private static String enumeration(List<String> names) {
-        int last = Math.min(names.size() - 1, MAX_NAMED);
-        return last == 0
-                ? names.get(0)
-                : String.join(", ", names.subList(0, last)) + " and "
-                        + (last == names.size() - 1 ? names.get(last) : count(names.size() - last) + " more");
     }
 }

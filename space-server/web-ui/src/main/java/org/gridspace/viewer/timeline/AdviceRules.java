@@ -1,8 +1,9 @@
 package org.gridspace.viewer.timeline;
 
+import static org.gridspace.viewer.diagnosis.QuantityFormat.names;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.bytes;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
-import static org.gridspace.viewer.timeline.DurationHistogram.format;
+import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +30,6 @@ final class AdviceRules {
     private static final double MIN_TRANSFER_MILLIS = 250;
     private static final double MIN_FIRST_FETCH_MILLIS = 3_000;
     private static final int MIN_LARGE_BYTES = 32 << 20;
-    private static final int MAX_NAMES = 3;
 
     private final JobFacts job;
     private final JobTimeline timeline;
@@ -100,7 +100,7 @@ final class AdviceRules {
                 Advice.WORKER_LOST,
                 subject + " killed or lost" + (job.isOpen() || isComplete ? effect : " while running tasks."),
                 "Worker " + last.shortId() + " on " + last.machine() + " last reported "
-                        + format(timeline.position(last.writtenMillis())) + " after the job's start, with "
+                        + preciseTime(timeline.position(last.writtenMillis())) + " after the job's start, with "
                         + count(tasks, "task", "tasks") + " running, and did not shut down in an orderly way.",
                 "Check whether that machine ran out of memory, restarted or lost its network. Each result still counts"
                         + " once, but a task's side effects can happen twice."));
@@ -147,8 +147,8 @@ final class AdviceRules {
         return Optional.of(new Advice(
                 Advice.MOVING_DATA,
                 (moving > compute ? "Most" : "Much") + " of the time goes to moving data, not to running tasks.",
-                "The workers report " + format(input) + " for getting data to the tasks, " + format(totals.outputMillis)
-                        + " for sending results and " + format(compute) + " for running, so "
+                "The workers report " + preciseTime(input) + " for getting data to the tasks, " + preciseTime(totals.outputMillis)
+                        + " for sending results and " + preciseTime(compute) + " for running, so "
                         + Math.round(100 * moving / (moving + compute)) + " % of this time is transfer." + volume,
                 input >= totals.outputMillis
                         ? "Send data that tasks share once, with broadcast() or as an input() of the job. Give each"
@@ -168,19 +168,11 @@ final class AdviceRules {
         }
         return Optional.of(new Advice(
                 Advice.SMALL_TASKS,
-                "The tasks are too small: a typical task runs for only " + format(median) + ".",
-                count(tasks) + " tasks have run for " + format(totals.computeMillis + totals.coldComputeMillis)
-                        + " in total, in a job of " + format(timeline.position(details.writtenMillis()))
+                "The tasks are too small: a typical task runs for only " + preciseTime(median) + ".",
+                count(tasks) + " tasks have run for " + preciseTime(totals.computeMillis + totals.coldComputeMillis)
+                        + " in total, in a job of " + preciseTime(timeline.position(details.writtenMillis()))
                         + ". Short tasks are batched, but each is still serialized and tracked separately.",
                 "Use map(elements, function) instead of one submit() for each element. It chooses the size of the tasks"
                         + " automatically."));
-    }
-
-    /** Lists the first few distinct names, such as {@code elm, oak and 3 more}. */
-    static String names(List<String> all) {
-        List<String> names = all.stream().distinct().toList();
-        int listed = Math.min(MAX_NAMES, names.size() - 1);
-        String last = names.size() == listed + 1 ? names.get(listed) : count(names.size() - listed) + " more";
-        return listed == 0 ? last : String.join(", ", names.subList(0, listed)) + " and " + last;
     }
 }

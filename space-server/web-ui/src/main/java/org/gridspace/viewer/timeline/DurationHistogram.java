@@ -3,9 +3,7 @@ package org.gridspace.viewer.timeline;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import org.gridspace.job.TaskTiming;
-import org.gridspace.viewer.diagnosis.QuantityFormat;
 
 /** Counts run times in logarithmic buckets, eight for each power of two. Not thread-safe. */
 final class DurationHistogram {
@@ -89,17 +87,5 @@ final class DurationHistogram {
 
     private static double lowerBound(int index) {
         return Math.pow(2, (double) index / STEPS) / 1e3;
-    }
-
-    /** Formats a duration that may be far below a second, such as {@code 35 µs} or {@code 2.4 s}. */
-    static String format(double millis) {
-        if (millis >= 10_000) {
-            return QuantityFormat.time((long) millis);
-        } else if (millis >= 999.5) {
-            return String.format(Locale.ROOT, "%.1f s", millis / 1e3);
-        } else if (millis >= 0.9995 || millis == 0) {
-            return String.format(Locale.ROOT, millis < 9.95 && millis > 0 ? "%.1f ms" : "%.0f ms", millis);
-        }
-        return String.format(Locale.ROOT, "%.0f µs", Math.max(1, millis * 1e3));
     }
 }

@@ -2,7 +2,7 @@ package org.gridspace.viewer.timeline;
 
 import static org.gridspace.viewer.diagnosis.QuantityFormat.bytes;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
-import static org.gridspace.viewer.timeline.DurationHistogram.format;
+import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -185,7 +185,7 @@ final class HtmlReport {
     }
 
     private static String time(double millis) {
-        return millis < 0 ? "unknown" : format(millis);
+        return millis < 0 ? "unknown" : preciseTime(millis);
     }
 
     private static String known(long figure, String text) {

@@ -1,5 +1,6 @@
 package org.gridspace.viewer.timeline;
 
+import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
 
 import java.util.ArrayList;
@@ -259,7 +260,7 @@ final class JobTimeline {
                     + " by slot.");
         }
         if (resolution > 0) {
-            notes.add("To limit memory, tasks shorter than " + DurationHistogram.format(resolution)
+            notes.add("To limit memory, tasks shorter than " + preciseTime(resolution)
                     + " may be merged at every zoom level.");
         }
         if (hasIgnoredLanes) {

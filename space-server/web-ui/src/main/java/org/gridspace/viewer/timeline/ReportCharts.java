@@ -1,7 +1,7 @@
 package org.gridspace.viewer.timeline;
 
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
-import static org.gridspace.viewer.timeline.DurationHistogram.format;
+import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -115,8 +115,8 @@ final class ReportCharts {
                     HEIGHT - height,
                     width - 2,
                     height,
-                    format(bucket.fromMillis()),
-                    format(bucket.toMillis()),
+                    preciseTime(bucket.fromMillis()),
+                    preciseTime(bucket.toMillis()),
                     count(bucket.count(), "task", "tasks"));
             if (i % (1 + buckets.size() / 8) == 0 && i * width < PIXELS - 80) {
                 tick(html, (double) i / buckets.size(), HEIGHT, bucket.fromMillis());
@@ -136,6 +136,6 @@ final class ReportCharts {
                 LEFT + share * PIXELS,
                 top + AXIS - 4,
                 share == 1 ? "end" : "middle",
-                format(millis));
+                preciseTime(millis));
     }
 }

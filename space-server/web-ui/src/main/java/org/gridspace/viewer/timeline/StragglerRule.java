@@ -1,7 +1,8 @@
 package org.gridspace.viewer.timeline;
 
+import static org.gridspace.viewer.diagnosis.QuantityFormat.names;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
-import static org.gridspace.viewer.timeline.DurationHistogram.format;
+import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 
 import java.util.HashSet;
 import java.util.List;
@@ -80,15 +81,15 @@ final class StragglerRule {
                 ? "One straggler " + (isHolding ? "holds" : "held")
                 : "A few stragglers " + (isHolding ? "hold" : "held");
         List<String> tasks = slow.stream()
-                .map(its -> "task " + its.task() + " on " + its.machine() + " (" + format(its.runMillis()) + ")")
+                .map(its -> "task " + its.task() + " on " + its.machine() + " (" + preciseTime(its.runMillis()) + ")")
                 .toList();
         return new Advice(
                 Advice.STRAGGLERS,
                 subject + " up the job: task " + worst.task() + " on " + worst.machine()
-                        + (isRunning(worst) ? " has been running for " : " took ") + format(worst.runMillis())
-                        + ", whereas a typical task takes " + format(median) + ".",
+                        + (isRunning(worst) ? " has been running for " : " took ") + preciseTime(worst.runMillis())
+                        + ", whereas a typical task takes " + preciseTime(median) + ".",
                 "The workers report " + count(others) + " tasks of ordinary length, and these slow ones: "
-                        + AdviceRules.names(tasks) + ".",
+                        + names(tasks) + ".",
                 "If these tasks have more work, split them or submit them first. If their machine is slow, the job"
                         + " option secondCopies() lets an idle worker run them too.");
     }

@@ -1,5 +1,6 @@
 package org.gridspace.viewer.timeline;
 
+import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
 
 import java.util.ArrayList;
@@ -113,7 +114,7 @@ public record TaskStream(
             }
         } while (size(lanes) > MAX_BARS);
         if (size(lanes) < before) {
-            notes.add("At this scale, tasks shorter than " + DurationHistogram.format(resolution)
+            notes.add("At this scale, tasks shorter than " + preciseTime(resolution)
                     + " are merged with their neighbors.");
         }
     }

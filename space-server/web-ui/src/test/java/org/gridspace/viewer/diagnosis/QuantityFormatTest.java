@@ -1,5 +1,7 @@
 package org.gridspace.viewer.diagnosis;
 
+import org.junit.jupiter.api.Test;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,5 +34,18 @@ class QuantityFormatTest {
     })
     void bytes_haveThreeDigitsAtMost(long bytes, String said) {
         assertThat(QuantityFormat.bytes(bytes)).isEqualTo(said);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0 ms", "0.035, 35 µs", "2.44, 2.4 ms", "999.6, 1.0 s", "134000, 2 min 14 s"})
+    void preciseTime_anyMagnitude_hasASuitableUnit(double millis, String said) {
+        assertThat(QuantityFormat.preciseTime(millis)).isEqualTo(said);
+    }
+
+    @Test
+    void names_manyNames_areCutOffWithTheirNumber() {
+        assertThat(QuantityFormat.names(List.of("a", "a"))).isEqualTo("a");
+        assertThat(QuantityFormat.names(List.of("a", "b", "c", "d"))).isEqualTo("a, b, c and d");
+        assertThat(QuantityFormat.names(List.of("a", "b", "c", "d", "e"))).isEqualTo("a, b, c and 2 more");
     }
 }

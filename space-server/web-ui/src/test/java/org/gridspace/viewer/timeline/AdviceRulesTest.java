@@ -218,11 +218,4 @@ class AdviceRulesTest {
                 .extracting(Advice::kind)
                 .containsExactly(Advice.FAILING_MACHINE, Advice.GET_IN_LOOP, Advice.STRAGGLERS);
     }
-
-    @Test
-    void names_manyNames_areCutOffWithTheirNumber() {
-        assertThat(AdviceRules.names(List.of("a", "a"))).isEqualTo("a");
-        assertThat(AdviceRules.names(List.of("a", "b", "c", "d"))).isEqualTo("a, b, c and d");
-        assertThat(AdviceRules.names(List.of("a", "b", "c", "d", "e"))).isEqualTo("a, b, c and 2 more");
-    }
 }
