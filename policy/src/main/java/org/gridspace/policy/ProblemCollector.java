@@ -48,10 +48,6 @@ final class ProblemCollector {
         }
     }
 
-    boolean isEmpty() {
-        return found.isEmpty();
-    }
-
     /** Throws all recorded problems, sorted by position, if there are any. */
     void throwIfAny() throws PolicyProblem {
         if (found.isEmpty()) {

@@ -21,7 +21,6 @@ final class DefaultCredentialsRule extends ArchCondition<JavaClass> {
             "GridSockets()",
             "GridSockets.toAnyMember()",
             "BoundServerSocketFactory(String)",
-            "GuardedExport(Predicate, Function)",
             "EventCourier.connect(SpaceAddress)",
             "HostCalls.at(String, int, UUID)",
             "RemoteSpace(SpaceAddress)",

@@ -49,11 +49,6 @@ public record GuardedExport(
         @Nullable Function<String, ObjectInputFilter> filters,
         BiConsumer<Member, String> members,
         Identity identity) {
-    /** Creates export rules that allow calls from all members, with the default credentials of the process. */
-    public GuardedExport(Predicate<String> callable, @Nullable Function<String, ObjectInputFilter> filters) {
-        this(callable, filters, ProcessCredentials.identity());
-    }
-
     /** Creates export rules that allow calls from all members of the identity's grid. */
     public GuardedExport(
             Predicate<String> callable, @Nullable Function<String, ObjectInputFilter> filters, Identity identity) {

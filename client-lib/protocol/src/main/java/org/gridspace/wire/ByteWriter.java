@@ -43,11 +43,6 @@ public abstract class ByteWriter {
         size = 0;
     }
 
-    /** Discards the bytes written. */
-    public final void clear() {
-        size = 0;
-    }
-
     /** Discards the bytes written and shrinks the array if it has grown beyond {@code keptCapacity}. */
     public final void reset(int keptCapacity) {
         size = 0;

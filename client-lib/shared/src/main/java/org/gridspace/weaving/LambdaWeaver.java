@@ -53,15 +53,6 @@ public final class LambdaWeaver {
         return bootstrap.getOwner().equals(FACTORY);
     }
 
-    /**
-     * Returns whether a call site creates a lambda that is already serializable, so that the compiler has generated
-     * code to deserialize it.
-     */
-    public static boolean isSerializable(Handle bootstrap, Object[] arguments) {
-        return bootstrap.getName().equals(FLEXIBLE)
-                && ((Integer) arguments[FLAGS] & LambdaMetafactory.FLAG_SERIALIZABLE) != 0;
-    }
-
     /** Emits an equivalent call site that creates a serializable lambda. */
     public static void visitLambda(
             MethodVisitor to, String name, String descriptor, Handle bootstrap, Object[] arguments) {

@@ -38,19 +38,6 @@ public final class SharedMemoryWeaver {
         types = new SharedFieldRules(hierarchy);
     }
 
-    /** Weaves a single class. */
-    public static Result weave(byte[] classFile, ClassLookup lookup) {
-        return new SharedMemoryWeaver(lookup).weave(classFile);
-    }
-
-    /**
-     * Returns whether the class with the given internal name is a shared class. A program without shared classes does
-     * not need weaving.
-     */
-    public boolean isShared(String internalName) {
-        return hierarchy.isShared(internalName);
-    }
-
     /**
      * Weaves a class. A class that is already woven or cannot access shared objects is returned unchanged.
      *

@@ -49,9 +49,6 @@ public record ClassReferences(
      * @param descriptor the field or method descriptor
      */
     public record Member(String owner, String name, String descriptor) {
-        public boolean isConstructor() {
-            return name.equals("<init>");
-        }
     }
 
     /**

@@ -24,10 +24,6 @@ public record ParsedClass(ClassNode node, ClassLoader loader) {
         return node.name;
     }
 
-    boolean isInterface() {
-        return (node.access & Opcodes.ACC_INTERFACE) != 0;
-    }
-
     @Nullable
     MethodNode method(String name, String descriptor) {
         for (MethodNode method : node.methods) {

@@ -57,7 +57,6 @@ final class TaskWriteHooks implements WriteHooks {
     private @Nullable LargeValueSelection selection;
     private List<LargeValue.StoredForm> forms = List.of();
     private boolean includesRandom;
-    private boolean usesSharedObjects;
     private boolean isProcessBound;
     private boolean sendsAllFields;
     private @Nullable String withoutSharedObjects;
@@ -189,11 +188,6 @@ final class TaskWriteHooks implements WriteHooks {
         return includesRandom;
     }
 
-    /** Returns whether the graph contained a shared object. */
-    boolean usesSharedObjects() {
-        return usesSharedObjects;
-    }
-
     @Override
     @SuppressWarnings("ReferenceEquality")
     public @Nullable Object replace(Object object) {
@@ -246,7 +240,6 @@ final class TaskWriteHooks implements WriteHooks {
 
     @Override
     public void needs(Class<?> type) {
-        usesSharedObjects |= SharedObject.class.isAssignableFrom(type);
         if (type.isHidden()
                 || type.getClassLoader() == null
                 || type == StoredPart.class

@@ -61,10 +61,6 @@ public final class WithheldNames {
         return (int) checksum.getValue();
     }
 
-    public boolean isEmpty() {
-        return checksums.length == 0;
-    }
-
     public boolean contains(String name) {
         return checksums.length > 0 && Arrays.binarySearch(checksums, checksum(name)) >= 0;
     }

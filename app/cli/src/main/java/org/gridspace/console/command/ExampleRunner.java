@@ -72,11 +72,6 @@ final class ExampleRunner {
         return lines;
     }
 
-    /** Returns the name of the example. */
-    String name() {
-        return example.name();
-    }
-
     /** Runs the example. Prints its result to {@code out}, unless that is null, and its progress to {@code err}. */
     Result run(Grid grid, @Nullable PrintWriter out, PrintWriter err) throws Exception {
         var text = new StringWriter();

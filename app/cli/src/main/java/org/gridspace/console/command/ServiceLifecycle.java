@@ -32,11 +32,6 @@ final class ServiceLifecycle {
         }
     }
 
-    /** Prints the READY line and blocks until the process exits. */
-    static int serve(PrintWriter out, String ready) throws InterruptedException {
-        return serve(out, ready, new CountDownLatch(1)::await);
-    }
-
     /** Like {@link #serve(PrintWriter, String)}, but returns when the service has stopped gracefully. */
     static <E extends Exception> int serve(PrintWriter out, String ready, Termination<E> end)
             throws InterruptedException, E {

@@ -193,10 +193,6 @@ public final class PackedValues {
             objects[size++] = value;
         }
 
-        public int size() {
-            return size;
-        }
-
         /** Returns whether the values are consecutive integers, which take no space. */
         public boolean isRange() {
             return isRange;

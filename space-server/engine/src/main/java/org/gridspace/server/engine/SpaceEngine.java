@@ -83,10 +83,6 @@ public final class SpaceEngine {
         this(new FieldHash(hashSeed), limits, polling);
     }
 
-    SpaceEngine(FieldHash hash, EngineLimits limits) {
-        this(hash, limits, Polling.DEFAULT);
-    }
-
     SpaceEngine(FieldHash hash, EngineLimits limits, Polling polling) {
         state = new SpaceState(hash, limits, polling);
         context = state.context();

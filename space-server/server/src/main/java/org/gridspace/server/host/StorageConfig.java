@@ -37,11 +37,6 @@ public record StorageConfig(
         this(directory, durability, replicas, replaceAfter, false);
     }
 
-    /** Returns a copy that starts a space even if data is missing. */
-    public StorageConfig acceptingLoss() {
-        return new StorageConfig(directory, durability, replicas, replaceAfter, true);
-    }
-
     /** Returns whether the count is 1, 3, 5 or 7. */
     public static boolean isValidReplicaCount(int count) {
         return count >= 1 && count <= MAX_REPLICAS && count % 2 == 1;

@@ -64,11 +64,6 @@ public final class GridMonitor implements AutoCloseable {
     /** The latest listing from the trackers. */
     private record Listing(List<String> spaces, Set<String> unwatched, List<GridWorker> workers, boolean isCurrent) {}
 
-    /** Creates a monitor that gives no advice. The caller remains responsible for closing the directory. */
-    public GridMonitor(SpaceDirectory directory) {
-        this(directory, JobAdvisor.NONE);
-    }
-
     /** Creates a monitor that waits two seconds for the answers that make up a view. */
     public GridMonitor(SpaceDirectory directory, JobAdvisor advisor) {
         this(directory, advisor, PATIENCE);

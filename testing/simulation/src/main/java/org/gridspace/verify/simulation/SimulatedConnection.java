@@ -143,8 +143,4 @@ final class SimulatedConnection {
     void sessionClosed() {
         client.sessionClosed();
     }
-
-    boolean isCut() {
-        return cut;
-    }
 }

@@ -82,10 +82,6 @@ final class SimulatedConsensus {
         return leader;
     }
 
-    List<SimulatedLog> logs() {
-        return logs;
-    }
-
     void commit(SimulatedLogEntry slot) {
         slots.add(slot);
         moments.add(recorder.now());

@@ -90,11 +90,6 @@ final class SimulatedHost {
         return process != null;
     }
 
-    /** Returns whether the host serves clients, even if it has been deposed. */
-    boolean isOpen() {
-        return process != null && process.service.isOpen();
-    }
-
     /** Sets how far the wall clock is ahead. The offset takes effect when the host next becomes the leader. */
     void setWallAhead(long millis) {
         wallAheadMillis = millis;

@@ -26,8 +26,6 @@ final class ProcessStarter implements AutoCloseable {
     static final String LOCALE = "LC_ALL";
     /** A locale that ships with current C libraries. Without it, Java supports only ASCII file names. */
     static final String UNICODE = "C.UTF-8";
-    /** The directory of that locale's files. */
-    static final String UNICODE_FILES = "/usr/lib/locale/C.utf8";
 
     /**
      * Environment variables that are kept on systems other than Linux. Windows needs the first to find its libraries,

@@ -60,10 +60,6 @@ public final class ScopeQuota {
         return written.size();
     }
 
-    long bytes() {
-        return bytes;
-    }
-
     /**
      * Returns the size in bytes of each entry, by entry ID, for a snapshot. The returned map is never modified
      * afterwards.

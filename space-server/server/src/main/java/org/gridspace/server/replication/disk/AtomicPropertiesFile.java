@@ -77,11 +77,6 @@ public final class AtomicPropertiesFile {
         return file.resolveSibling(file.getFileName() + COPY);
     }
 
-    /** Returns whether the file or its copy exists. */
-    static boolean exists(Path file) {
-        return Files.exists(file) || Files.exists(copy(file));
-    }
-
     /** Restores the file from its copy if the copy is more reliable. Needed for files that Ratis also reads. */
     public static void repair(Path file) throws IOException {
         if (shouldUseCopy(text(copy(file)), text(file))) {

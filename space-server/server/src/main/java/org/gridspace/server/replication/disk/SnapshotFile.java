@@ -103,11 +103,6 @@ public record SnapshotFile(Path path, long term, long index) {
         }
     }
 
-    /** Reads and verifies the whole file. */
-    void check() throws IOException {
-        check(SnapshotEngineLoader.NONE);
-    }
-
     /** Reads and verifies the whole file, and passes the state to the reader at the same time. */
     VerifiedSnapshot check(SnapshotEngineLoader reader) throws IOException {
         long size = Files.size(path);
