@@ -213,7 +213,7 @@ final class TaskWriteHooks implements WriteHooks {
             throw new IllegalArgumentException(withoutSharedObjects + " holds a shared object of class "
                     + object.getClass().getName() + "; let the tasks capture that object directly");
         }
-        SharedValues shared = blobs.shared();
+        SharedValueCodec shared = blobs.shared();
         if (shared != null) {
             shared.warnIfCopied(object);
         }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SharedValuesTest {
+class SharedValueCodecTest {
     /** Not serializable, like most classes. */
     static final class Part {
         String name;
@@ -59,10 +59,10 @@ class SharedValuesTest {
     private static final ResultAllowList NO_PROGRAM = new ResultAllowList(
             new DeserializationHookPolicy(type -> false, ClassPatterns.NONE),
             Set.of(),
-            SharedValuesTest.class.getClassLoader());
+            SharedValueCodecTest.class.getClassLoader());
 
-    private final SharedValues values =
-            new SharedValues(Set.of(Part.class.getName()), SharedValuesTest.class.getClassLoader());
+    private final SharedValueCodec values =
+            new SharedValueCodec(Set.of(Part.class.getName()), SharedValueCodecTest.class.getClassLoader());
 
     @Test
     void value_ofTheJdk_comesBack() {
@@ -89,7 +89,7 @@ class SharedValuesTest {
 
     @Test
     void value_storedByAnEarlierRelease_isFilteredToo() {
-        var strict = new SharedValues(Set.of(), SharedValuesTest.class.getClassLoader());
+        var strict = new SharedValueCodec(Set.of(), SharedValueCodecTest.class.getClassLoader());
         assertThatThrownBy(() -> strict.read(STORED_WHEEL)).hasMessageContaining(Part.class.getName());
     }
 
@@ -120,11 +120,11 @@ class SharedValuesTest {
 
     @Test
     void value_ofAJob_isReadInFullOnlyWithTheJobsKey() throws Exception {
-        var master = SharedValues.ofJob(NO_PROGRAM, new TaskDataKey(new byte[] {1}));
+        var master = SharedValueCodec.ofJob(NO_PROGRAM, new TaskDataKey(new byte[] {1}));
         Object url = URI.create("file:/marker").toURL();
 
         assertThat(master.read(master.seal(master.write(url)))).hasToString("file:/marker");
-        for (SharedValues other : List.of(values, SharedValues.ofJob(NO_PROGRAM, new TaskDataKey(new byte[] {2})))) {
+        for (SharedValueCodec other : List.of(values, SharedValueCodec.ofJob(NO_PROGRAM, new TaskDataKey(new byte[] {2})))) {
             assertThatThrownBy(() -> master.read(other.seal(other.write(url))))
                     .hasMessageContaining("acceptResults(\"java.net.URL\")");
         }
