@@ -1,5 +1,7 @@
 package org.gridspace.keys;
 
+import org.gridspace.annotation.PublicApi;
+import org.gridspace.annotation.Internal;
 import java.io.IOException;
 import java.io.Serializable;
 import java.net.InetAddress;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * LookupLocator("10.0.0.1", 4160, new GridSockets())}. All proxies obtained through such a locator use the credentials
  * automatically. On a machine without credentials, the factory creates plain sockets. Immutable.
  */
+@PublicApi
 public final class GridSockets extends SocketFactory implements Serializable {
     private static final long serialVersionUID = 1L;
 
@@ -33,21 +36,25 @@ public final class GridSockets extends SocketFactory implements Serializable {
     }
 
     /** Returns a factory for connections to any member, as needed for callback objects. */
+    @Internal
     public static GridSockets toAnyMember() {
         return new GridSockets(false, null);
     }
 
     /** Returns a factory for connections to any member that are made with the given identity. */
+    @Internal
     public static GridSockets toAnyMember(Identity identity) {
         return new GridSockets(false, identity);
     }
 
     /** Returns a factory for connections to trackers and hosts that are made with the given identity. */
+    @Internal
     public static GridSockets toServers(Identity identity) {
         return new GridSockets(true, identity);
     }
 
     /** Returns a factory for the same peers that connects with the given identity. The identity is not serialized. */
+    @Internal
     public GridSockets as(Identity other) {
         return new GridSockets(mustServe, other);
     }
