@@ -90,6 +90,26 @@ class LauncherTest {
     }
 
     @Test
+    void controlGroup_withAMemoryLimit_determinesTheDefaultHeap() throws IOException {
+        Files.writeString(
+                launcher,
+                Files.readString(launcher)
+                        .replace("/proc/", folder + "/proc/")
+                        .replace("/sys/fs/cgroup", folder + "/cgroup"));
+        Files.writeString(Files.createDirectories(folder.resolve("proc/self")).resolve("cgroup"), "0::/pod/space\n");
+        Files.writeString(folder.resolve("proc/meminfo"), "MemTotal:  4000000 kB\n");
+        Files.writeString(Files.createDirectories(folder.resolve("cgroup/pod/space")).resolve("memory.max"), "max\n");
+        Files.writeString(folder.resolve("cgroup/memory.max"), "9000000000\n");
+        assertThat(launch("space", java(17), Map.of())).startsWith("Java 17:").doesNotContain("MaxRAM");
+
+        Files.writeString(folder.resolve("cgroup/pod/memory.max"), "536870912\n");
+        assertThat(launch("space", java(17), Map.of())).startsWith("Java 17:").contains("-XX:MaxRAM=536870912 ");
+        assertThat(launch("space", java(25), Map.of())).doesNotContain("MaxRAM");
+        assertThat(launch("space", java(17), Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxRAM=1g")))
+                .doesNotContain("MaxRAM");
+    }
+
+    @Test
     void javaHome_comesBeforeThePath_unlessItIsTooOld() throws IOException {
         assertThat(launch(java(17), Map.of("JAVA_HOME", java(25).toString()))).startsWith("Java 25:");
         assertThat(launch(java(21), Map.of("JAVA_HOME", java(11).toString()))).startsWith("Java 21:");
