@@ -44,9 +44,26 @@ final class SystemTools {
         }
     }
 
-    /** Returns the newest {@code bwrap}, so that one built in {@code /usr/local} replaces a distribution's that is too old. */
+    /** Returns the best of the installed {@code bwrap} programs. */
     static Optional<Path> bubblewrap() {
-        return newest(all("bwrap").toList());
+        return bestBubblewrap(all("bwrap").toList());
+    }
+
+    /**
+     * Returns the newest program that can create a sandbox, or the newest of all if none can. One that was built in
+     * {@code /usr/local} thus replaces a distribution's that is too old, but not one that alone has an AppArmor profile.
+     */
+    static Optional<Path> bestBubblewrap(List<Path> programs) {
+        if (programs.stream().allMatch(program -> isSame(program, programs.get(0)))) {
+            return programs.stream().findFirst();
+        }
+        return newest(programs.stream().filter(SystemTools::canCreateSandbox).toList())
+                .or(() -> newest(programs));
+    }
+
+    private static boolean canCreateSandbox(Path bwrap) {
+        String[] arguments = "--unshare-user --disable-userns --unshare-net --ro-bind / / /bin/echo started".split(" ", -1);
+        return outputOf(bwrap, arguments).strip().equals("started");
     }
 
     /** Returns the program with the highest {@code --version}, or the first of several with the same version. */
@@ -90,10 +107,10 @@ final class SystemTools {
         return options.contains("--reuid") && options.contains("--pdeathsig");
     }
 
-    /** Returns the output of a program for an option, or an empty string if the program cannot be started. */
-    private static String outputOf(Path program, String option) {
+    /** Returns the output of a program for the arguments, or an empty string if the program cannot be started. */
+    private static String outputOf(Path program, String... arguments) {
         try {
-            Process asked = new ProcessBuilder(program.toString(), option)
+            Process asked = new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments)).toList())
                     .redirectErrorStream(true)
                     .start();
             asked.getOutputStream().close();

@@ -35,4 +35,17 @@ class SystemToolsTest {
         assertThat(SystemTools.newest(List.of(first, bubblewrap("second", "0.9.0"))))
                 .contains(first);
     }
+
+    @Test
+    void bestBubblewrap_newestIsDeniedByAppArmor_isTheOneThatWorks() throws IOException {
+        Path denied = bubblewrap("local", "0.12.0");
+        Path allowed = Files.writeString(
+                bubblewrap("distribution", "0.9.0"),
+                "#!/bin/sh\nif [ $1 = --version ]; then echo bubblewrap 0.9.0; else echo started; fi");
+
+        assertThat(SystemTools.bestBubblewrap(List.of(denied, allowed))).contains(allowed);
+        assertThat(SystemTools.bestBubblewrap(List.of(bubblewrap("old", "0.6.3"), denied)))
+                .contains(denied);
+        assertThat(SystemTools.bestBubblewrap(List.of())).isEmpty();
+    }
 }
