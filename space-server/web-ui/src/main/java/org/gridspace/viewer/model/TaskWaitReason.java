@@ -159,10 +159,15 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
         if (available.isEmpty() || unmet(needs, available).isPresent()) {
             return unavailable(wait, byAvailability.getOrDefault(false, List.of()), available.isEmpty(), obstacle);
         }
-        String evidence = QuantityFormat.count(running, "task is", "tasks are") + " running; the grid has "
-                + QuantityFormat.count(slots(available), "slot", "slots") + " for this job.";
+        String slots = QuantityFormat.count(slots(available), "slot", "slots");
+        // Without a running task, nothing shows that the slots are occupied.
+        String says = wait + (running == 0 ? " to be taken by a worker." : " for a free slot.");
+        String evidence = running == 0
+                ? "The grid has " + slots + " for this job; “gridspace jobs” shows whether other jobs occupy them."
+                : QuantityFormat.count(running, "task is", "tasks are") + " running; the grid has " + slots
+                        + " for this job.";
         return new TaskWaitReason(
-                new JobVerdict(JobVerdict.WAITING, WaitDiagnosis.OK, wait + " for a free slot.", evidence, ""),
+                new JobVerdict(JobVerdict.WAITING, WaitDiagnosis.OK, says, evidence, ""),
                 available);
     }
 

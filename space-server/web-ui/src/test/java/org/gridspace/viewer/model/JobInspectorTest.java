@@ -242,7 +242,7 @@ class JobInspectorTest {
                 .contains("for a trusted worker with sandbox level os");
         for (String trusted : List.of("5ec2e7 ada", "ada ada", "office office")) {
             assertThat(lines(untrusted, current("full", trusted)).get(0).waitsFor())
-                    .contains("for a free slot", "2 slots");
+                    .contains("to be taken by a worker", "2 slots");
         }
     }
 
@@ -253,7 +253,7 @@ class JobInspectorTest {
         assertThat(lines(worker("full"), current("jvm", "ken ken")).get(0).waitsFor())
                 .contains("earlier release");
         assertThat(lines(worker("full"), current("full", "ken ken")).get(0).waitsFor())
-                .contains("for a free slot", "2 slots");
+                .contains("to be taken by a worker", "2 slots");
     }
 
     @Test

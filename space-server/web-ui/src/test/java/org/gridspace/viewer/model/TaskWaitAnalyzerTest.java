@@ -117,7 +117,7 @@ class TaskWaitAnalyzerTest {
         write(spec);
         assertThat(why(ofOwner("ken", TaskQueues.ATTRIBUTE)).says()).contains("for a trusted worker");
         assertThat(why(ofOwner("lab", "unrelated")).says()).contains("earlier release");
-        assertThat(why(ofOwner("lab", TaskQueues.ATTRIBUTE)).says()).contains("for a free slot");
+        assertThat(why(ofOwner("lab", TaskQueues.ATTRIBUTE)).says()).contains("to be taken by a worker");
     }
 
     private static GridWorker ofOwner(String owner, String attribute) {
@@ -134,5 +134,12 @@ class TaskWaitAnalyzerTest {
         assertThat(verdict.says()).isEqualTo("2 tasks of the job “render” are waiting for a free slot.");
         assertThat(verdict.more()).startsWith("1 task is running; the grid has 2 slots for this job.");
         assertThat(verdict.level()).isEqualTo(WaitDiagnosis.OK);
+    }
+
+    @Test
+    void noRunningTask_isNotBlamedOnOccupiedSlots() throws Exception {
+        WaitDiagnosis verdict = why(worker("full", "all"));
+        assertThat(verdict.says()).contains("3 tasks").doesNotContain("free slot");
+        assertThat(verdict.more()).contains("2 slots", "gridspace jobs");
     }
 }
