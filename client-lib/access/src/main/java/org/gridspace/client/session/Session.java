@@ -563,7 +563,8 @@ public final class Session {
             lock.unlock();
         }
         if (wasAttached && !isClosing()) {
-            System.Logger.Level level = isScoped ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING;
+            boolean isExpected = isScoped || reason instanceof SpaceShutdownException;
+            System.Logger.Level level = isExpected ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING;
             LOG.log(level, "lost the session with {0}: {1}", space, reason.getMessage());
         }
         opened.completeExceptionally(neverSent());

@@ -1,7 +1,7 @@
 package org.gridspace.client.session;
 
 /** Signals that a session has ended, so that reconnecting to it is pointless. */
-final class SessionEndedException extends SessionUnavailableException {
+sealed class SessionEndedException extends SessionUnavailableException permits SpaceShutdownException {
     private static final long serialVersionUID = 1L;
 
     /** Whether the session's registrations cannot continue in a later session. */

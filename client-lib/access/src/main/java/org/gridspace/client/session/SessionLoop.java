@@ -282,9 +282,10 @@ final class SessionLoop implements Runnable {
      */
     static IOException farewell(Reply.Farewell farewell) {
         String text = "the space closed the connection (" + farewell.reason() + "): " + farewell.detail();
-        return farewell.reason() == CloseReason.SESSIONS_END || farewell.reason() == CloseReason.PROTOCOL
-                ? new SessionEndedException(text, true)
-                : new IOException(text);
+        if (farewell.reason() == CloseReason.SESSIONS_END) {
+            return new SpaceShutdownException(text);
+        }
+        return farewell.reason() == CloseReason.PROTOCOL ? new SessionEndedException(text, true) : new IOException(text);
     }
 
     /**
