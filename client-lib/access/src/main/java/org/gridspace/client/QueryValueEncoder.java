@@ -16,7 +16,7 @@ record QueryValueEncoder(String name, Class<?> type) {
     /** Encodes the value as it would be encoded in the field. */
     byte[] encode(Object value) {
         if (value == null) {
-            throw new IllegalArgumentException(name + " cannot be compared with null");
+            throw new IllegalArgumentException(name + " cannot be compared with null; omit the condition to match any value");
         }
         Class<?> boxed = MethodType.methodType(type).wrap().returnType();
         Object fitting = value instanceof Number number ? fitting(number, boxed) : value;
@@ -32,7 +32,7 @@ record QueryValueEncoder(String name, Class<?> type) {
         byte[] encoded = encode(value);
         if (!EntryCodec.isOrdered(encoded)) {
             throw new IllegalArgumentException(name + " cannot be used in a range condition: values of "
-                    + value.getClass().getName() + " have no order in a space");
+                    + value.getClass().getName() + " have no order in a space; use is or isNot");
         }
         return encoded;
     }

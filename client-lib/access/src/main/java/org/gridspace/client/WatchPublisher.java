@@ -71,7 +71,8 @@ final class WatchPublisher<T> implements Flow.Subscriber<T>, Flow.Subscription, 
     public void missed(long entries) {
         end();
         buffer.closeExceptionally(new IllegalStateException(
-                "the subscriber missed " + entries + " entries that arrived faster than they were requested"));
+                "the subscriber missed " + entries + " entries that arrived faster than they were requested"
+ + "; request more entries at a time"));
     }
 
     @Override

@@ -92,7 +92,7 @@ public final class EntryCodec {
         EntryClassMetadata plan = classes.planOf(entryOrTemplate.getClass());
         if (plan.isRecord()) {
             throw new IllegalArgumentException("entry class "
-                    + plan.entryClass().getName() + " is a record, so it has no public no-arg constructor");
+                    + plan.entryClass().getName() + " is a record, so it has no public no-arg constructor; use TypedSpace for records");
         }
         return pack(plan, entryOrTemplate);
     }

@@ -235,7 +235,7 @@ final class JobMaster {
         }
         if (packed.usesSharedObjects() && options.scheduling().needs().quorum() > 1) {
             throw new IllegalArgumentException("a task that uses shared objects cannot run under a quorum,"
-                    + " because each attempt would modify them");
+                    + " because each attempt would modify them; submit the task to a job without a quorum");
         }
         if (packed.usesSpaceState() || mentions != null && !mentions.isEmpty()) {
             state.onStatefulTask();

@@ -71,6 +71,7 @@ final class SpaceStateUse {
     GridUnavailable lost(String event) {
         return new GridUnavailable("job " + job.name() + " cannot continue: the space "
                 + job.grid().client().address().name() + " " + event
-                + ", and the shared objects, locks or entries that the job used are lost");
+                + ", and the shared objects, locks or entries that the job used are lost"
+ + "; run the job again, preferably on a space with --data");
     }
 }

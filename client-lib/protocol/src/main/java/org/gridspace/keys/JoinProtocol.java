@@ -80,7 +80,8 @@ public final class JoinProtocol {
     private static void requireAuthority(X509Certificate[] chain, JoinToken token) throws NotAdmitted {
         if (chain.length != 2
                 || !JoinToken.digest(chain[1].getPublicKey().getEncoded()).equals(token.fingerprint())) {
-            throw new NotAdmitted("this tracker belongs to a different grid than the token");
+            throw new NotAdmitted("this tracker belongs to a different grid than the token"
+ + "; use the address that `gridspace keys issue` printed");
         }
         try {
             chain[0].verify(chain[1].getPublicKey());
@@ -89,7 +90,8 @@ public final class JoinProtocol {
                         + " tracker on the machine that issued the token");
             }
         } catch (GeneralSecurityException e) {
-            throw new NotAdmitted("this tracker belongs to a different grid than the token");
+            throw new NotAdmitted("this tracker belongs to a different grid than the token"
+ + "; use the address that `gridspace keys issue` printed");
         }
     }
 

@@ -194,7 +194,8 @@ public final class TaskPacker {
             next.createLabels(functions, rules);
         }
         throw new IllegalArgumentException(TaskDescriber.of(task)
-                + " cannot be sent to a worker: the values that it uses" + " keep changing during serialization");
+                + " cannot be sent to a worker: the values that it uses" + " keep changing during serialization"
+ + "; do not let other threads modify them during submit");
     }
 
     private static TaskWriteHooks hooks(TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {

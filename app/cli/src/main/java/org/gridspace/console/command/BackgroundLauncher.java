@@ -70,7 +70,8 @@ final class BackgroundLauncher {
      */
     private static Process start(List<String> command, Path output) throws IOException {
         IOException missing =
-                new IOException("cannot start a background process: neither setsid nor nohup is available");
+                new IOException("cannot start a background process: neither setsid nor nohup is available"
+ + "; install one of them, or run the program without --detach");
         for (List<String> how :
                 Os.isWindows() ? List.of(List.<String>of()) : List.of(List.of("setsid"), List.of("nohup"))) {
             var whole = new ArrayList<>(how);

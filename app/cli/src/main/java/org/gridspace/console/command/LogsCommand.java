@@ -117,7 +117,8 @@ public final class LogsCommand extends BaseCommand {
                     if (!isStillAlive && !wasAlive) { // check twice: the final status may be in transit
                         throw new CommandFailedException(
                                 ExitCode.FAILED,
-                                "the program that submitted the job has" + " disappeared without finishing it");
+                                "the program that submitted the job has disappeared without finishing it;"
+ + " the job cannot be resumed, so run the program again");
                     }
                     wasAlive = isStillAlive;
                 }

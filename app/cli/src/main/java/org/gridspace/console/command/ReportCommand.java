@@ -90,10 +90,10 @@ public final class ReportCommand extends BaseCommand {
 
     private void check(Path target) {
         if (Files.isDirectory(target)) {
-            throw UsageErrors.of(target + " is a directory");
+            throw UsageErrors.of(target + " is a directory; add a file name");
         } else if (!Files.isDirectory(
                 Objects.requireNonNull(target.toAbsolutePath().getParent()))) {
-            throw UsageErrors.of(target + ": the parent directory does not exist");
+            throw UsageErrors.of(target + ": the parent directory does not exist; create it first");
         } else if (Files.exists(target) && !overwrites) {
             throw UsageErrors.of(target + " already exists; choose another name or add --overwrite");
         }

@@ -54,7 +54,8 @@ record SpaceLeaderClient(UUID space, HostPeer host, KnownHosts hosts, ReplicaSet
             } else if (KnownHosts.isInMemory(members, at.spaceId())) {
                 throw new CommandFailedException(
                         ExitCode.FAILED,
-                        "the space '" + name + "' has no replicas because its host runs without --data");
+                        "the space '" + name + "' has no replicas because its host runs without --data"
+ + "; start the space with --data and --replicas");
             } else {
                 problem = "the host of the space '" + name + "' is not registered yet; try again";
             }

@@ -31,7 +31,7 @@ final class TemporarySpace implements AutoCloseable {
     void awaitRegistered(Duration timeout) throws InterruptedException {
         if (!host.awaitRegistered(timeout)) {
             throw new GridUnavailable("the program's temporary space did not register with the tracker within "
-                    + timeout.toSeconds() + " s");
+                    + timeout.toSeconds() + " s; run `gridspace doctor`, or raise --connect-timeout");
         }
     }
 

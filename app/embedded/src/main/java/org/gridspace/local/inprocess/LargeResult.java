@@ -49,7 +49,8 @@ final class LargeResult implements Serializable {
     private @Nullable Object readResolve() throws ObjectStreamException {
         PendingResult waiting = PENDING_RESULTS.remove(number);
         if (waiting == null) {
-            throw new InvalidObjectException("the task's result is no longer available because its grid is closed");
+            throw new InvalidObjectException("the task's result is no longer available because its grid is closed"
+ + "; get all results before you close the grid");
         }
         try {
             return ObjectGraph.read(waiting.bytes, waiting.program, ReadHooks.TRUSTING);

@@ -161,7 +161,8 @@ final class TaskSupervisor {
                 order.task()
                         .fail(new TaskFailed("task " + order.number() + " of job " + job
                                 + " is no longer in the space and left no result:"
-                                + " another client took the task or its result"));
+                                + " another client took the task or its result"
+ + "; check for a program that takes entries with a null template"));
             }
         }
     }

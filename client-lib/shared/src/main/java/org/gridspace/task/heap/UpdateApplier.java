@@ -259,7 +259,8 @@ final class UpdateApplier {
         } catch (ClassCastException e) {
             throw new IllegalArgumentException(
                     "the shared field " + node.fields.name(field)
-                            + " has a different type in the process that wrote it",
+                            + " has a different type in the process that wrote it"
+ + "; run the same version of the class everywhere",
                     e);
         }
     }

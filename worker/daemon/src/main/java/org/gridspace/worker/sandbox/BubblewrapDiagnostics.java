@@ -33,7 +33,7 @@ final class BubblewrapDiagnostics {
                     + output;
         }
         if (output.contains("Unknown option")) {
-            return "bubblewrap is older than 0.8.0: " + output;
+            return "bubblewrap is older than 0.8.0 (upgrade it, or build a newer one into /usr/local/bin): " + output;
         }
         return "bubblewrap does not work on this machine: " + output;
     }
