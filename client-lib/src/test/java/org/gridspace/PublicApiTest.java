@@ -78,6 +78,7 @@ class PublicApiTest {
     }
 
     private static boolean isInternal(JavaClass type) {
-        return type.isAnnotatedWith(Internal.class) || !isApi(type) && type.getPackage().isAnnotatedWith(Internal.class);
+        return type.isAnnotatedWith(Internal.class)
+                || !isApi(type) && type.getPackage().isAnnotatedWith(Internal.class);
     }
 }

@@ -35,7 +35,7 @@ final class DataDirectory implements AutoCloseable {
             throw new IOException("Cannot write to the data directory " + directory + ": " + e, e);
         }
         throw new IOException("The data directory " + directory + " is in use by another tracker"
- + "; stop that tracker, or choose another --data");
+                + "; stop that tracker, or choose another --data");
     }
 
     /** Returns the directory in which Reggie stores its registrations. */

@@ -61,7 +61,8 @@ final class WorkerClassPath {
         var entries = new LinkedHashSet<Path>();
         for (String name : REQUIRED_CLASSES) {
             if (!add(name, copies, entries)) {
-                throw new IOException("workers need " + name + ", which is not on the class path; add gridspace-local with all its dependencies");
+                throw new IOException("workers need " + name
+                        + ", which is not on the class path; add gridspace-local with all its dependencies");
             }
         }
         for (String name : OPTIONAL_CLASSES) {

@@ -16,7 +16,8 @@ record QueryValueEncoder(String name, Class<?> type) {
     /** Encodes the value as it would be encoded in the field. */
     byte[] encode(Object value) {
         if (value == null) {
-            throw new IllegalArgumentException(name + " cannot be compared with null; omit the condition to match any value");
+            throw new IllegalArgumentException(
+                    name + " cannot be compared with null; omit the condition to match any value");
         }
         Class<?> boxed = MethodType.methodType(type).wrap().returnType();
         Object fitting = value instanceof Number number ? fitting(number, boxed) : value;

@@ -75,7 +75,8 @@ public interface TypedSpace {
         if (space instanceof RemoteSpace remote) {
             return new RemoteTypedSpace(remote, 0);
         }
-        throw new IllegalArgumentException("not a Gridspace space: " + space + "; pass the proxy from Grid.space() or from a tracker, without a wrapper");
+        throw new IllegalArgumentException("not a Gridspace space: " + space
+                + "; pass the proxy from Grid.space() or from a tracker, without a wrapper");
     }
 
     /**

@@ -70,9 +70,8 @@ final class WatchPublisher<T> implements Flow.Subscriber<T>, Flow.Subscription, 
     @Override
     public void missed(long entries) {
         end();
-        buffer.closeExceptionally(new IllegalStateException(
-                "the subscriber missed " + entries + " entries that arrived faster than they were requested"
- + "; request more entries at a time"));
+        buffer.closeExceptionally(new IllegalStateException("the subscriber missed " + entries
+                + " entries that arrived faster than they were requested" + "; request more entries at a time"));
     }
 
     @Override

@@ -91,8 +91,9 @@ public final class EntryCodec {
         }
         EntryClassMetadata plan = classes.planOf(entryOrTemplate.getClass());
         if (plan.isRecord()) {
-            throw new IllegalArgumentException("entry class "
-                    + plan.entryClass().getName() + " is a record, so it has no public no-arg constructor; use TypedSpace for records");
+            throw new IllegalArgumentException(
+                    "entry class " + plan.entryClass().getName()
+                            + " is a record, so it has no public no-arg constructor; use TypedSpace for records");
         }
         return pack(plan, entryOrTemplate);
     }

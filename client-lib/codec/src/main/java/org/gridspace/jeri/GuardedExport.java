@@ -28,7 +28,6 @@ import net.jini.jeri.tcp.TcpServerEndpoint;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
-import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**

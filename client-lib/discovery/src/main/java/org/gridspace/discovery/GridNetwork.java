@@ -151,8 +151,8 @@ public record GridNetwork(
             return host;
         }
         return DefaultAddress.find()
-                .orElseThrow(() -> new IllegalStateException("This machine has only loopback addresses"
- + "; connect it to a network"));
+                .orElseThrow(() -> new IllegalStateException(
+                        "This machine has only loopback addresses" + "; connect it to a network"));
     }
 
     /** Returns whether this process may contact a host that another member has named. May block to resolve the name. */

@@ -133,7 +133,8 @@ final class ConnectedGrid implements HostedGrid {
             InetAddress.getByName(address.host());
         } catch (UnknownHostException e) {
             if (!options.hasKnownPeers(address)) {
-                throw new GridUnavailable("no such host: " + address.host() + "; check the name, or use an IP address", e);
+                throw new GridUnavailable(
+                        "no such host: " + address.host() + "; check the name, or use an IP address", e);
             }
         }
         return connect(options.network(address), address.space(), options.limit());
@@ -195,7 +196,8 @@ final class ConnectedGrid implements HostedGrid {
                     workers,
                     travel);
         } catch (RemoteException e) {
-            throw new GridUnavailable("the space was found but cannot be reached: " + e.getMessage() + "; run `gridspace doctor`", e);
+            throw new GridUnavailable(
+                    "the space was found but cannot be reached: " + e.getMessage() + "; run `gridspace doctor`", e);
         }
     }
 

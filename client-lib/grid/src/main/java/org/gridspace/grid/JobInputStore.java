@@ -174,7 +174,9 @@ final class JobInputStore implements AutoCloseable {
             return new CountedBlob(file.toString(), () -> file.toFile().delete());
         } catch (IOException e) {
             throw new GridUnavailable(
-                    "cannot write the task's captured values to a temporary file: " + e.getMessage() + "; free some disk space, or set java.io.tmpdir to another directory", e);
+                    "cannot write the task's captured values to a temporary file: " + e.getMessage()
+                            + "; free some disk space, or set java.io.tmpdir to another directory",
+                    e);
         }
     }
 

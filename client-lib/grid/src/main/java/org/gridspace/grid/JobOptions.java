@@ -166,7 +166,8 @@ public record JobOptions(
          */
         public Builder input(String name, Path path) {
             if (!Files.isReadable(path)) {
-                throw new IllegalArgumentException("input " + name + " cannot be read: " + path + "; check the path and its permissions");
+                throw new IllegalArgumentException(
+                        "input " + name + " cannot be read: " + path + "; check the path and its permissions");
             }
             inputs.put(InputEntry.requireName(name), path);
             return this;

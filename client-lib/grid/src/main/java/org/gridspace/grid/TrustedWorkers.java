@@ -32,7 +32,8 @@ final class TrustedWorkers {
                     + ", but owners can prove who they are only in a secured grid; see `gridspace keys init`");
         } else if (key == null && isRequired()) {
             throw new IllegalArgumentException("the job is for trusted workers only, but no worker can be trusted"
-                    + " because the secret of this user, " + OwnerSecret.localFile() + ", cannot be loaded; make sure that this user, and no other, can read and write that file");
+                    + " because the secret of this user, " + OwnerSecret.localFile()
+                    + ", cannot be loaded; make sure that this user, and no other, can read and write that file");
         }
     }
 

@@ -80,7 +80,8 @@ public final class JobKeyExchange {
         try {
             return KeyPairGenerator.getInstance(ALGORITHM).generateKeyPair();
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("a secured grid requires the Java module jdk.crypto.ec; add it to the runtime image", e);
+            throw new IllegalStateException(
+                    "a secured grid requires the Java module jdk.crypto.ec; add it to the runtime image", e);
         }
     }
 

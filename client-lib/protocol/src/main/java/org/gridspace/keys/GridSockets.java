@@ -1,13 +1,13 @@
 package org.gridspace.keys;
 
-import org.gridspace.annotation.PublicApi;
-import org.gridspace.annotation.Internal;
 import java.io.IOException;
 import java.io.Serializable;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import javax.net.SocketFactory;
+import org.gridspace.annotation.Internal;
+import org.gridspace.annotation.PublicApi;
 import org.jspecify.annotations.Nullable;
 
 /**

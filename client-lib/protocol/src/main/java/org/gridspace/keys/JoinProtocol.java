@@ -81,7 +81,7 @@ public final class JoinProtocol {
         if (chain.length != 2
                 || !JoinToken.digest(chain[1].getPublicKey().getEncoded()).equals(token.fingerprint())) {
             throw new NotAdmitted("this tracker belongs to a different grid than the token"
- + "; use the address that `gridspace keys issue` printed");
+                    + "; use the address that `gridspace keys issue` printed");
         }
         try {
             chain[0].verify(chain[1].getPublicKey());
@@ -91,7 +91,7 @@ public final class JoinProtocol {
             }
         } catch (GeneralSecurityException e) {
             throw new NotAdmitted("this tracker belongs to a different grid than the token"
- + "; use the address that `gridspace keys issue` printed");
+                    + "; use the address that `gridspace keys issue` printed");
         }
     }
 

@@ -95,7 +95,8 @@ public class MemberSocket extends Socket {
         var in = new DataInputStream(getInputStream());
         int length = in.readInt();
         if (length < 0 || length > mostBytes) {
-            throw new IOException(remoteAddress() + " does not use the Gridspace protocol; check the address and the port");
+            throw new IOException(
+                    remoteAddress() + " does not use the Gridspace protocol; check the address and the port");
         }
         var bytes = new byte[length];
         in.readFully(bytes);

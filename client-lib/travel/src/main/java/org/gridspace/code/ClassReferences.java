@@ -48,8 +48,7 @@ public record ClassReferences(
      * @param name the name of the field or method
      * @param descriptor the field or method descriptor
      */
-    public record Member(String owner, String name, String descriptor) {
-    }
+    public record Member(String owner, String name, String descriptor) {}
 
     /**
      * Reads the references of a class file.

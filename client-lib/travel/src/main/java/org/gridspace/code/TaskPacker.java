@@ -195,7 +195,7 @@ public final class TaskPacker {
         }
         throw new IllegalArgumentException(TaskDescriber.of(task)
                 + " cannot be sent to a worker: the values that it uses" + " keep changing during serialization"
- + "; do not let other threads modify them during submit");
+                + "; do not let other threads modify them during submit");
     }
 
     private static TaskWriteHooks hooks(TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {

@@ -16,7 +16,6 @@ import org.gridspace.graph.ObjectNumbers;
 import org.gridspace.graph.StaticFieldIndex;
 import org.gridspace.graph.TaskRandomSeeder;
 import org.gridspace.graph.WriteHooks;
-import org.gridspace.task.SharedObject;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.travel.value.AttachedState;
 import org.gridspace.travel.value.ProcessValue;

@@ -124,7 +124,8 @@ class SharedValueCodecTest {
         Object url = URI.create("file:/marker").toURL();
 
         assertThat(master.read(master.seal(master.write(url)))).hasToString("file:/marker");
-        for (SharedValueCodec other : List.of(values, SharedValueCodec.ofJob(NO_PROGRAM, new TaskDataKey(new byte[] {2})))) {
+        for (SharedValueCodec other :
+                List.of(values, SharedValueCodec.ofJob(NO_PROGRAM, new TaskDataKey(new byte[] {2})))) {
             assertThatThrownBy(() -> master.read(other.seal(other.write(url))))
                     .hasMessageContaining("acceptResults(\"java.net.URL\")");
         }

@@ -226,7 +226,7 @@ public final class CertificateAuthority implements CertificateService {
 
     private static NotAdmitted unknownToken() {
         return new NotAdmitted("this token is unknown: it was mistyped, or a newer token was issued for the same name"
- + "; create a new one with `gridspace keys issue`");
+                + "; create a new one with `gridspace keys issue`");
     }
 
     @Override
@@ -271,7 +271,8 @@ public final class CertificateAuthority implements CertificateService {
             MemberRecord known =
                     listing(member.name()).orElse(new MemberRecord(member, "", digest(memberKey), Instant.EPOCH));
             if (!known.key().equals(digest(memberKey))) {
-                throw new NotAdmitted("another machine has already joined under the name " + member.name() + "; issue a token for another name");
+                throw new NotAdmitted("another machine has already joined under the name " + member.name()
+                        + "; issue a token for another name");
             }
             return certify(known, memberKey, hosts);
         });

@@ -1,6 +1,5 @@
 package org.gridspace.viewer;
 
-import org.gridspace.viewer.model.MemberDirectory;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +8,7 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.keys.Identity;
 import org.gridspace.viewer.model.GridWorker;
+import org.gridspace.viewer.model.MemberDirectory;
 import org.gridspace.viewer.model.SpaceDirectory;
 import org.gridspace.viewer.model.SpaceOverview;
 

@@ -69,9 +69,8 @@ final class BackgroundLauncher {
      * {@code nohup} so that the process ignores SIGHUP.
      */
     private static Process start(List<String> command, Path output) throws IOException {
-        IOException missing =
-                new IOException("cannot start a background process: neither setsid nor nohup is available"
- + "; install one of them, or run the program without --detach");
+        IOException missing = new IOException("cannot start a background process: neither setsid nor nohup is available"
+                + "; install one of them, or run the program without --detach");
         for (List<String> how :
                 Os.isWindows() ? List.of(List.<String>of()) : List.of(List.of("setsid"), List.of("nohup"))) {
             var whole = new ArrayList<>(how);

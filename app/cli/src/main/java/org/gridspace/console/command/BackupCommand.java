@@ -71,8 +71,10 @@ public final class BackupCommand extends BaseCommand {
         }
         Path folder = Objects.requireNonNullElse(target.getParent(), target);
         if (Files.isDirectory(target) || !Files.isDirectory(folder)) {
-            throw UsageErrors.of(
-                    file + (Files.isDirectory(target) ? " is a directory; add a file name" : ": the parent directory does not exist; create it first"));
+            throw UsageErrors.of(file
+                    + (Files.isDirectory(target)
+                            ? " is a directory; add a file name"
+                            : ": the parent directory does not exist; create it first"));
         }
         if (Files.exists(target) && !overwrites) {
             throw UsageErrors.of(file + " already exists; choose another name or add --overwrite");

@@ -81,7 +81,8 @@ final class JobListing {
         try {
             return new JobInspector().read(space.proxy().client(), System.currentTimeMillis());
         } catch (TimeoutException e) {
-            throw new GridUnavailable("the space " + space.address().name() + " is not responding; run `gridspace doctor`", e);
+            throw new GridUnavailable(
+                    "the space " + space.address().name() + " is not responding; run `gridspace doctor`", e);
         }
     }
 

@@ -118,7 +118,7 @@ public final class LogsCommand extends BaseCommand {
                         throw new CommandFailedException(
                                 ExitCode.FAILED,
                                 "the program that submitted the job has disappeared without finishing it;"
- + " the job cannot be resumed, so run the program again");
+                                        + " the job cannot be resumed, so run the program again");
                     }
                     wasAlive = isStillAlive;
                 }

@@ -76,11 +76,13 @@ abstract class NodeAdminCommand extends BaseCommand {
             throw new CommandFailedException(
                     ExitCode.DENIED,
                     "the node in " + home + " accepts commands only from root and from users in the group gridspace"
- + "; use sudo, or add your user to that group and log in again",
+                            + "; use sudo, or add your user to that group and log in again",
                     e);
         } catch (IOException e) {
             throw new CommandFailedException(
-                    ExitCode.UNREACHABLE, "the node in " + home + " does not respond: " + e.getMessage() + "; check its log, or restart it", e);
+                    ExitCode.UNREACHABLE,
+                    "the node in " + home + " does not respond: " + e.getMessage() + "; check its log, or restart it",
+                    e);
         }
         if (output.json()) {
             Map<String, Object> json = json(nodes.get(0));
@@ -151,8 +153,9 @@ abstract class NodeAdminCommand extends BaseCommand {
             super.requireDone(nodes);
             if (nodes.stream().anyMatch(node -> !node.getOrDefault("tasks", "0").equals("0"))) {
                 throw new CommandFailedException(
-                        ExitCode.FAILED, "the node is paused, but some of its tasks have not stopped yet"
- + "; `gridspace node status` shows how many remain");
+                        ExitCode.FAILED,
+                        "the node is paused, but some of its tasks have not stopped yet"
+                                + "; `gridspace node status` shows how many remain");
             }
         }
     }

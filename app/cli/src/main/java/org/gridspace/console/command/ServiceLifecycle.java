@@ -2,7 +2,6 @@ package org.gridspace.console.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.concurrent.CountDownLatch;
 import org.gridspace.console.outcome.ExitCode;
 
 /**

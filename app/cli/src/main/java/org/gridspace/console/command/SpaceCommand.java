@@ -119,7 +119,7 @@ public final class SpaceCommand extends BaseCommand {
         MemberCredentials keys = grid.identity().credentials();
         if (via != null && (keys == null || !keys.member().serves())) {
             throw UsageErrors.of("--relay requires credentials with the host role"
- + "; join the grid with a token from `gridspace keys issue NAME --role host`");
+                    + "; join the grid with a token from `gridspace keys issue NAME --role host`");
         } else if (keys != null && !keys.member().serves() && grid.isLoopback()) {
             err().println("gridspace: " + keys.member() + " lacks the host role, so the grid's trackers will not"
                     + " list this space, and other members cannot use it");
@@ -205,7 +205,10 @@ public final class SpaceCommand extends BaseCommand {
             return SpaceHost.start(config, seed);
         } catch (BindException e) {
             throw new CommandFailedException(
-                    ExitCode.TAKEN, e.getMessage() + " (--port " + port + " --http " + http + "); stop the other process, or choose another port", e);
+                    ExitCode.TAKEN,
+                    e.getMessage() + " (--port " + port + " --http " + http
+                            + "); stop the other process, or choose another port",
+                    e);
         }
     }
 }

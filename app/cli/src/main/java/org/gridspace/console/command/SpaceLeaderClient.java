@@ -55,7 +55,7 @@ record SpaceLeaderClient(UUID space, HostPeer host, KnownHosts hosts, ReplicaSet
                 throw new CommandFailedException(
                         ExitCode.FAILED,
                         "the space '" + name + "' has no replicas because its host runs without --data"
- + "; start the space with --data and --replicas");
+                                + "; start the space with --data and --replicas");
             } else {
                 problem = "the host of the space '" + name + "' is not registered yet; try again";
             }

@@ -121,7 +121,10 @@ public final class TrackerCommand extends BaseCommand {
             return TrackerServer.start(config, desk);
         } catch (BindException e) {
             throw new CommandFailedException(
-                    ExitCode.TAKEN, e.getMessage() + " (--port " + port + " --http " + http + "); stop the other process, or choose another port", e);
+                    ExitCode.TAKEN,
+                    e.getMessage() + " (--port " + port + " --http " + http
+                            + "); stop the other process, or choose another port",
+                    e);
         }
     }
 }

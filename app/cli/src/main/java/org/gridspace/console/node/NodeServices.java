@@ -238,7 +238,7 @@ final class NodeServices implements AutoCloseable {
     private TrackerServer startTracker(int port) throws IOException {
         if (!hasRole(Role.HOST)) {
             throw new PolicyDenied("running a tracker requires credentials with the host role"
- + "; remove the setting tracker-port, or join again with that role");
+                    + "; remove the setting tracker-port, or join again with that role");
         }
         int http = port == TrackerAddress.DEFAULT_PORT ? TrackerConfig.DEFAULT_HTTP_PORT : 0;
         TrackerServer started = TrackerServer.start(

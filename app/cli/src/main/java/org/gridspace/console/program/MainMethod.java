@@ -65,7 +65,8 @@ final class MainMethod {
             throw new CommandFailedException(
                     ExitCode.USAGE,
                     file + ": " + name + " needs the class "
-                            + String.valueOf(e.getMessage()).replace('/', '.') + ", which was not found; add its library to the jar, or to a //DEPS line of the source file",
+                            + String.valueOf(e.getMessage()).replace('/', '.')
+                            + ", which was not found; add its library to the jar, or to a //DEPS line of the source file",
                     e);
         } catch (LinkageError e) {
             throw new CommandFailedException(ExitCode.USAGE, file + ": cannot load " + name + ": " + e.getMessage(), e);

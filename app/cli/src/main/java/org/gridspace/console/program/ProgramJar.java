@@ -26,7 +26,8 @@ record ProgramJar(Path file, String mainClass, List<URL> classPath) {
             SpringBootJar nested = SpringBootJar.of(jar, main);
             String mainClass = nested == null ? main.getValue(Attributes.Name.MAIN_CLASS) : nested.mainClass();
             if (mainClass == null) {
-                throw new CommandFailedException(ExitCode.USAGE, file + " has no Main-Class in its manifest; set mainClass in your build");
+                throw new CommandFailedException(
+                        ExitCode.USAGE, file + " has no Main-Class in its manifest; set mainClass in your build");
             }
             List<Path> classPath = nested == null ? List.of(file) : nested.unpacked();
             return new ProgramJar(file, mainClass.strip(), List.of(ClassPathUrls.urls(classPath)));

@@ -98,7 +98,8 @@ class LauncherTest {
                         .replace("/sys/fs/cgroup", folder + "/cgroup"));
         Files.writeString(Files.createDirectories(folder.resolve("proc/self")).resolve("cgroup"), "0::/pod/space\n");
         Files.writeString(folder.resolve("proc/meminfo"), "MemTotal:  4000000 kB\n");
-        Files.writeString(Files.createDirectories(folder.resolve("cgroup/pod/space")).resolve("memory.max"), "max\n");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("cgroup/pod/space")).resolve("memory.max"), "max\n");
         Files.writeString(folder.resolve("cgroup/memory.max"), "9000000000\n");
         assertThat(launch("space", java(17), Map.of())).startsWith("Java 17:").doesNotContain("MaxRAM");
 

@@ -50,7 +50,7 @@ final class LargeResult implements Serializable {
         PendingResult waiting = PENDING_RESULTS.remove(number);
         if (waiting == null) {
             throw new InvalidObjectException("the task's result is no longer available because its grid is closed"
- + "; get all results before you close the grid");
+                    + "; get all results before you close the grid");
         }
         try {
             return ObjectGraph.read(waiting.bytes, waiting.program, ReadHooks.TRUSTING);

@@ -285,7 +285,9 @@ final class SessionLoop implements Runnable {
         if (farewell.reason() == CloseReason.SESSIONS_END) {
             return new SpaceShutdownException(text);
         }
-        return farewell.reason() == CloseReason.PROTOCOL ? new SessionEndedException(text, true) : new IOException(text);
+        return farewell.reason() == CloseReason.PROTOCOL
+                ? new SessionEndedException(text, true)
+                : new IOException(text);
     }
 
     /**

@@ -162,7 +162,7 @@ final class TaskSupervisor {
                         .fail(new TaskFailed("task " + order.number() + " of job " + job
                                 + " is no longer in the space and left no result:"
                                 + " another client took the task or its result"
- + "; check for a program that takes entries with a null template"));
+                                + "; check for a program that takes entries with a null template"));
             }
         }
     }

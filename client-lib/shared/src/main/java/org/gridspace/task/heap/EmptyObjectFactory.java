@@ -20,7 +20,8 @@ public final class EmptyObjectFactory {
         if (!HeapObject.class.isAssignableFrom(type) || !Woven.class.isAssignableFrom(type)) {
             throw new IllegalArgumentException(
                     "cannot create a shared object, because its class was not woven (prepared for sharing): "
-                            .concat(type.getName()).concat("; use `gridspace run`, the Java agent or the Maven plugin"));
+                            .concat(type.getName())
+                            .concat("; use `gridspace run`, the Java agent or the Maven plugin"));
         }
         try {
             Constructor<?> hollow = type.getDeclaredConstructor(Hollow.class);

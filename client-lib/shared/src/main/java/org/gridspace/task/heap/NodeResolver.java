@@ -40,7 +40,7 @@ final class NodeResolver {
             throw new IllegalArgumentException("cannot store a reference to an instance of "
                     + object.getClass().getName()
                     + " because it already belongs to another job or to another named shared object"
- + "; store a new instance with the same data instead");
+                    + "; store a new instance with the same data instead");
         }
         unpublished.referred.add(node);
         return node;

@@ -260,7 +260,7 @@ final class UpdateApplier {
             throw new IllegalArgumentException(
                     "the shared field " + node.fields.name(field)
                             + " has a different type in the process that wrote it"
- + "; run the same version of the class everywhere",
+                            + "; run the same version of the class everywhere",
                     e);
         }
     }

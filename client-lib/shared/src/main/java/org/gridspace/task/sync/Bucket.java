@@ -129,7 +129,7 @@ final class Bucket {
         if (key.hashCode() == System.identityHashCode(key) && !(key instanceof Enum) && isInherited(key.getClass())) {
             throw new IllegalArgumentException("cannot use " + key.getClass().getName()
                     + " as a key: it does not override hashCode, so other processes could not find it"
- + "; use a string, number, enum or record");
+                    + "; use a string, number, enum or record");
         }
     }
 

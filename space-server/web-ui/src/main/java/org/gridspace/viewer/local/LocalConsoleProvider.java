@@ -1,8 +1,5 @@
 package org.gridspace.viewer.local;
 
-import org.gridspace.viewer.SingleSpaceDirectory;
-import org.gridspace.viewer.model.GridWorker;
-import org.gridspace.viewer.model.MemberDirectory;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
@@ -10,7 +7,10 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.ConsoleProvider;
 import org.gridspace.keys.Identity;
+import org.gridspace.viewer.SingleSpaceDirectory;
 import org.gridspace.viewer.http.ConsoleServer;
+import org.gridspace.viewer.model.GridWorker;
+import org.gridspace.viewer.model.MemberDirectory;
 
 /** Serves the console of {@code Grid.local} and {@code Grid.inProcess}, which find this class as a service provider. */
 public final class LocalConsoleProvider implements ConsoleProvider {
@@ -18,7 +18,8 @@ public final class LocalConsoleProvider implements ConsoleProvider {
     public Started start(int port, SpaceAddress space, Identity identity, Supplier<List<MemberInfo>> workers)
             throws IOException {
         // No tracker is used, because it would tell every user of the machine where the space is.
-        MemberDirectory members = () -> workers.get().stream().map(GridWorker::of).toList();
+        MemberDirectory members =
+                () -> workers.get().stream().map(GridWorker::of).toList();
         ConsoleServer server = ConsoleServer.startPrivate(port, new SingleSpaceDirectory(space, identity, members));
         return new Started(server.unlockedUri(), server::close);
     }

@@ -1,7 +1,7 @@
 package org.gridspace.viewer.model;
 
-import static org.gridspace.viewer.diagnosis.QuantityFormat.names;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
+import static org.gridspace.viewer.diagnosis.QuantityFormat.names;
 import static org.gridspace.viewer.diagnosis.WaitDiagnosis.OK;
 import static org.gridspace.viewer.diagnosis.WaitDiagnosis.WARN;
 

@@ -166,9 +166,7 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
                 ? "The grid has " + slots + " for this job; “gridspace jobs” shows whether other jobs occupy them."
                 : QuantityFormat.count(running, "task is", "tasks are") + " running; the grid has " + slots
                         + " for this job.";
-        return new TaskWaitReason(
-                new JobVerdict(JobVerdict.WAITING, WaitDiagnosis.OK, says, evidence, ""),
-                available);
+        return new TaskWaitReason(new JobVerdict(JobVerdict.WAITING, WaitDiagnosis.OK, says, evidence, ""), available);
     }
 
     private static Optional<String> unmet(@Nullable JobNeeds needs, List<GridWorker> workers) {

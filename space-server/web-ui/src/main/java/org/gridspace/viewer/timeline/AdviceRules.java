@@ -1,8 +1,8 @@
 package org.gridspace.viewer.timeline;
 
-import static org.gridspace.viewer.diagnosis.QuantityFormat.names;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.bytes;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
+import static org.gridspace.viewer.diagnosis.QuantityFormat.names;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 
 import java.util.Comparator;
@@ -147,7 +147,8 @@ final class AdviceRules {
         return Optional.of(new Advice(
                 Advice.MOVING_DATA,
                 (moving > compute ? "Most" : "Much") + " of the time goes to moving data, not to running tasks.",
-                "The workers report " + preciseTime(input) + " for getting data to the tasks, " + preciseTime(totals.outputMillis)
+                "The workers report " + preciseTime(input) + " for getting data to the tasks, "
+                        + preciseTime(totals.outputMillis)
                         + " for sending results and " + preciseTime(compute) + " for running, so "
                         + Math.round(100 * moving / (moving + compute)) + " % of this time is transfer." + volume,
                 input >= totals.outputMillis

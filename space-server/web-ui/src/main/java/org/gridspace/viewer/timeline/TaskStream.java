@@ -1,7 +1,7 @@
 package org.gridspace.viewer.timeline;
 
-import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
+import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 
 import java.util.ArrayList;
 import java.util.List;

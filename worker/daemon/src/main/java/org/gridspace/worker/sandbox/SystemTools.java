@@ -62,7 +62,8 @@ final class SystemTools {
     }
 
     private static boolean canCreateSandbox(Path bwrap) {
-        String[] arguments = "--unshare-user --disable-userns --unshare-net --ro-bind / / /bin/echo started".split(" ", -1);
+        String[] arguments =
+                "--unshare-user --disable-userns --unshare-net --ro-bind / / /bin/echo started".split(" ", -1);
         return outputOf(bwrap, arguments).strip().equals("started");
     }
 
@@ -110,7 +111,8 @@ final class SystemTools {
     /** Returns the output of a program for the arguments, or an empty string if the program cannot be started. */
     private static String outputOf(Path program, String... arguments) {
         try {
-            Process asked = new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments)).toList())
+            Process asked = new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments))
+                            .toList())
                     .redirectErrorStream(true)
                     .start();
             asked.getOutputStream().close();

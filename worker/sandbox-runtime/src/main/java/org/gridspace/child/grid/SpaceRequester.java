@@ -205,8 +205,11 @@ final class SpaceRequester {
 
     private static JobSpaceException taskEnded(Happened happened) {
         return new JobSpaceException(
-                Reason.TASK_ENDED, happened, "the task that owns this object has already ended"
- + "; call JobSpace.current() in each task instead of keeping its objects", null);
+                Reason.TASK_ENDED,
+                happened,
+                "the task that owns this object has already ended"
+                        + "; call JobSpace.current() in each task instead of keeping its objects",
+                null);
     }
 
     /** Returns the exception for a reply that does not match its request. */

@@ -64,7 +64,9 @@ public final class MavenLibraries implements Function<List<String>, List<Path>> 
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof ArtifactNotFoundException absent) {
                 return new IllegalArgumentException(
-                        "cannot find " + absent.getArtifact() + describeRepository(absent) + "; check the name and the version", e);
+                        "cannot find " + absent.getArtifact() + describeRepository(absent)
+                                + "; check the name and the version",
+                        e);
             }
             if (cause instanceof ArtifactTransferException failed) {
                 Throwable reason = failed.getCause() == null ? failed : failed.getCause();
