@@ -1,5 +1,6 @@
 package org.gridspace.worker;
 
+import org.gridspace.client.session.SpaceShutdownException;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -259,7 +260,9 @@ final class SpaceTaskFeed {
             first = !what.equals(lastWarning) && !closed && isAsking;
             lastWarning = what;
         }
-        if (first) {
+        if (first && SpaceShutdownException.isCauseOf(why)) {
+            LOG.log(Level.INFO, "Space " + target + " has shut down");
+        } else if (first) {
             LOG.log(Level.WARNING, "Space " + target + " " + what + "; retrying: " + why);
         }
     }

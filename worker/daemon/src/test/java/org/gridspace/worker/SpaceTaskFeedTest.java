@@ -1,5 +1,10 @@
 package org.gridspace.worker;
 
+import java.util.logging.StreamHandler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.Level;
+import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -176,6 +181,33 @@ class SpaceTaskFeedTest {
             return line.size() == 2;
         });
         assertThat(first.stopped()).isNull();
+    }
+
+    @Test
+    void space_thatShutsDownInOrder_causesNoWarning() throws Exception {
+        List<LogRecord> records = new CopyOnWriteArrayList<>();
+        var handler = new StreamHandler() {
+            @Override
+            public synchronized void publish(LogRecord record) {
+                records.add(record);
+            }
+        };
+        full = false;
+        write(1);
+        feed.connectIfDue(System.nanoTime());
+        line.take();
+        Logger log = Logger.getLogger("org.gridspace");
+        Level level = log.getLevel();
+        log.setLevel(Level.INFO);
+        log.addHandler(handler);
+        try {
+            server.close();
+            await().until(() -> records.stream().anyMatch(each -> each.getMessage().endsWith("has shut down")));
+        } finally {
+            log.removeHandler(handler);
+            log.setLevel(level);
+        }
+        assertThat(records).noneMatch(each -> each.getLevel().equals(Level.WARNING));
     }
 
     private int next() throws InterruptedException {
