@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SharedValueCodecTest {
+class SharedValuesTest {
     /** Not serializable, like most classes. */
     static final class Part {
         String name;
@@ -59,10 +59,10 @@ class SharedValueCodecTest {
     private static final ResultAllowList NO_PROGRAM = new ResultAllowList(
             new DeserializationHookPolicy(type -> false, ClassPatterns.NONE),
             Set.of(),
-            SharedValueCodecTest.class.getClassLoader());
+            SharedValuesTest.class.getClassLoader());
 
     private final SharedValueCodec values =
-            new SharedValueCodec(Set.of(Part.class.getName()), SharedValueCodecTest.class.getClassLoader());
+            new SharedValueCodec(Set.of(Part.class.getName()), SharedValuesTest.class.getClassLoader());
 
     @Test
     void value_ofTheJdk_comesBack() {
@@ -89,7 +89,7 @@ class SharedValueCodecTest {
 
     @Test
     void value_storedByAnEarlierRelease_isFilteredToo() {
-        var strict = new SharedValueCodec(Set.of(), SharedValueCodecTest.class.getClassLoader());
+        var strict = new SharedValueCodec(Set.of(), SharedValuesTest.class.getClassLoader());
         assertThatThrownBy(() -> strict.read(STORED_WHEEL)).hasMessageContaining(Part.class.getName());
     }
 
