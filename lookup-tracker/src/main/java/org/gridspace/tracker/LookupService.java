@@ -191,8 +191,8 @@ final class LookupService implements EmbeddedRegistrar.Administered {
             throw new RemoteException("a secured tracker does not call listeners over unencrypted connections;"
                     + " export the listener with org.gridspace.jeri.GuardedExport");
         }
-        return RmiListener.isStub(stub)
-                ? RmiListener.of(stub)
+        return RmiListenerAdapter.isStub(stub)
+                ? RmiListenerAdapter.of(stub)
                 : GuardedCalls.guard(
                         SilenceLimit.SLOW_CALLS.applyTo(stub, RemoteEventListener.class), RemoteEventListener.class);
     }

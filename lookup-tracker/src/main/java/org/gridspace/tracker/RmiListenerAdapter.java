@@ -16,7 +16,7 @@ import net.jini.core.event.UnknownEventException;
  * RMI stub. The stub is still kept, so that the listener's process knows that the listener is in use. Serializing this
  * wrapper writes the stub instead. Immutable.
  */
-final class RmiListener implements RemoteEventListener, Serializable {
+final class RmiListenerAdapter implements RemoteEventListener, Serializable {
     private static final long serialVersionUID = 1L;
 
     /** The RMI method hash of {@code notify(RemoteEvent)}. */
@@ -25,7 +25,7 @@ final class RmiListener implements RemoteEventListener, Serializable {
     private final RemoteEventListener stub;
     private final transient RmiCall call;
 
-    private RmiListener(RemoteEventListener stub, RmiCall call) {
+    private RmiListenerAdapter(RemoteEventListener stub, RmiCall call) {
         this.stub = stub;
         this.call = call;
     }
@@ -41,10 +41,10 @@ final class RmiListener implements RemoteEventListener, Serializable {
      *
      * @throws RemoteException if the listener is not reached over plain TCP
      */
-    static RmiListener of(RemoteEventListener stub) throws RemoteException {
+    static RmiListenerAdapter of(RemoteEventListener stub) throws RemoteException {
         var handler = (RemoteObjectInvocationHandler) Proxy.getInvocationHandler(stub);
         try {
-            return new RmiListener(stub, RmiCall.to(handler.getRef()));
+            return new RmiListenerAdapter(stub, RmiCall.to(handler.getRef()));
         } catch (IOException e) {
             throw new RemoteException(e.getMessage(), e);
         }
@@ -70,7 +70,7 @@ final class RmiListener implements RemoteEventListener, Serializable {
     /** Compares the stubs, so that Reggie delivers the events for one listener one at a time. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof RmiListener listener && listener.stub.equals(stub);
+        return other instanceof RmiListenerAdapter listener && listener.stub.equals(stub);
     }
 
     @Override
