@@ -1,10 +1,5 @@
 package org.gridspace.worker;
 
-import java.util.logging.StreamHandler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
-import java.util.logging.Level;
-import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,8 +11,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
@@ -202,7 +202,8 @@ class SpaceTaskFeedTest {
         log.addHandler(handler);
         try {
             server.close();
-            await().until(() -> records.stream().anyMatch(each -> each.getMessage().endsWith("has shut down")));
+            await().until(() ->
+                    records.stream().anyMatch(each -> each.getMessage().endsWith("has shut down")));
         } finally {
             log.removeHandler(handler);
             log.setLevel(level);
