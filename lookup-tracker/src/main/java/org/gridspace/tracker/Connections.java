@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.gridspace.common.TokenBucket;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +30,19 @@ final class Connections {
     private static final Logger LOG = System.getLogger(Connections.class.getName());
     private static final int MAX_PENDING = 2_048;
     private static final long PENDING_MILLIS = 20_000;
+    private static final int LENDER_TOKENS_PER_SECOND = 100;
+
+    /** Enough for all workers of a lender to start at once. */
+    private static final int LENDER_BURST_TOKENS = 2_000;
 
     private final ConnectionLimits limits;
     private final Set<Connection> pending = new LinkedHashSet<>();
     private final Set<Connection> standing = new LinkedHashSet<>();
     private final Map<String, Integer> countByMember = new HashMap<>();
+
+    /** By the lender's name. A bucket outlives the connections, so that reconnecting does not fill it. */
+    private final Map<String, TokenBucket> lenderBuckets = new HashMap<>();
+
     private long unsentBytes;
 
     Connections(ConnectionLimits limits) {
@@ -145,6 +154,22 @@ final class Connections {
             }
         }
 
+        boolean isPending() {
+            return pending.contains(this);
+        }
+
+        /** Charges a request to the member, and returns how many nanoseconds it must wait. Only lenders ever wait. */
+        long charge(int tokens, long nowNanos) {
+            if (member == null || !member.isLender()) {
+                return 0;
+            }
+            return lenderBuckets
+                    .computeIfAbsent(
+                            member.name(),
+                            name -> new TokenBucket(LENDER_TOKENS_PER_SECOND, LENDER_BURST_TOKENS, nowNanos))
+                    .take(tokens, nowNanos);
+        }
+
         /** Records that the member has sent a complete message. */
         void heard() {
             silentMillis = 0;
@@ -154,11 +179,21 @@ final class Connections {
             changeUnsent(bytes.length);
             ChannelFuture sent = channel.writeAndFlush(Unpooled.wrappedBuffer(bytes))
                     .addListener(done -> changeUnsent(-bytes.length));
+            limitUnsent();
+            return sent;
+        }
+
+        /** Counts data that is kept for this connection as unsent, or stops counting it if the size is negative. */
+        void hold(long bytes) {
+            changeUnsent(bytes);
+            limitUnsent();
+        }
+
+        private void limitUnsent() {
             while (unsentBytes > limits.unsentBytes()) {
                 Collections.max(standing, Comparator.comparingLong(connection -> connection.unsent))
                         .close("the tracker holds too much unsent data, and most of it for this connection");
             }
-            return sent;
         }
 
         private void changeUnsent(long bytes) {

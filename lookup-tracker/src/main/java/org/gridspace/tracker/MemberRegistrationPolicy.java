@@ -148,6 +148,7 @@ final class MemberRegistrationPolicy implements RegistrationPolicy {
                 .map(FoundMember::of)
                 .flatMap(Optional::stream)
                 .filter(member -> LenderRules.mayAnnounce(lender, member))
+                .map(LenderRules::withoutTrackers)
                 .findFirst()
                 .orElseThrow(() -> denied(lender, "a lender can register only its own workers"));
         var proxy = new HostProxy(worker.info().id(), worker.info().address());

@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FrameBody;
 import org.gridspace.discovery.TrackerFrame;
 import org.gridspace.discovery.TrackerFrame.Type;
 import org.gridspace.keys.RevocationList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tracker's end of one member's session (docs/internals/discovery.md#sessions). It answers pings at once, and other
@@ -29,6 +32,9 @@ final class MemberSession extends ByteToMessageDecoder {
     /** Enough for the parameters of a topic, and for the description of a lender's worker. */
     private static final int MAX_SMALL_BYTES = 128 << 10;
 
+    /** The cost of a request that may read all members, compared with any other request. */
+    private static final int SEARCH_TOKENS = 10;
+
     private static final byte[] EMPTY = new byte[0];
 
     private final TrackerPort port;
@@ -36,6 +42,7 @@ final class MemberSession extends ByteToMessageDecoder {
     private final TopicRunner topics;
     private final SessionSubscriptions subscriptions;
     private final Queue<TrackerFrame> waiting = new ArrayDeque<>();
+    private @Nullable Future<?> delayed;
     private long waitingBytes;
     private boolean isBusy;
     private boolean hasBegun;
@@ -45,7 +52,14 @@ final class MemberSession extends ByteToMessageDecoder {
         this.connection = connection;
         topics = port.services().topics();
         subscriptions = new SessionSubscriptions(connection, topics);
-        connection.channel.closeFuture().addListener(closed -> port.threads.onLoop(subscriptions::endAll));
+        connection.channel.closeFuture().addListener(closed -> port.threads.onLoop(this::ended));
+    }
+
+    private void ended() {
+        if (delayed != null) {
+            delayed.cancel(false);
+        }
+        subscriptions.endAll();
     }
 
     @Override
@@ -106,9 +120,19 @@ final class MemberSession extends ByteToMessageDecoder {
             TrackerFrame frame = waiting.remove();
             waitingBytes -= size(frame);
             isBusy = true;
-            begin(frame);
+            beginWhenAllowed(frame);
         }
         connection.channel.config().setAutoRead(connection.channel.isWritable() && waitingBytes < MAX_SMALL_BYTES);
+    }
+
+    private void beginWhenAllowed(TrackerFrame frame) {
+        boolean isSearch = frame.type() == Type.QUERY || frame.type() == Type.SUBSCRIBE;
+        long waitNanos = connection.charge(isSearch ? SEARCH_TOKENS : 1, System.nanoTime());
+        if (waitNanos == 0) {
+            begin(frame);
+        } else if (connection.channel.isActive()) {
+            delayed = port.threads.loop.schedule(() -> begin(frame), waitNanos, TimeUnit.NANOSECONDS);
+        }
     }
 
     private void begin(TrackerFrame frame) {

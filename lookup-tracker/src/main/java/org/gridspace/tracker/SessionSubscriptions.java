@@ -20,10 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class SessionSubscriptions {
     private static final int MAX_SUBSCRIPTIONS = 64;
     private static final int MAX_OF_A_LENDER = 16;
+    private static final int MAX_QUEUED_OF_A_LENDER = 1_024;
+
+    /** The approximate memory for one queued change. The record itself is shared with the topic. */
+    private static final long CHANGE_BYTES = 100;
 
     private final Connections.Connection connection;
     private final TopicRunner topics;
     private final Map<Integer, Feed> feeds = new HashMap<>();
+    private long heldBytes;
     private boolean isFlushDue;
 
     SessionSubscriptions(Connections.Connection connection, TopicRunner topics) {
@@ -67,15 +72,21 @@ final class SessionSubscriptions {
         List.copyOf(feeds.keySet()).forEach(this::end);
     }
 
-    /** Sends the changes for as long as the member is reading. */
+    /** Sends the changes for as long as the member is reading, and limits those that remain. */
     void flush() {
         isFlushDue = false;
+        int queued = 0;
         for (Feed feed : feeds.values()) {
-            if (feed.unsent.size() > TrackerFrame.MAX_RECORDS) {
-                connection.close("it does not read the changes of a subscription");
-            } else if (!feed.unsent.isEmpty() && connection.channel.isWritable()) {
+            if (!feed.unsent.isEmpty() && connection.channel.isWritable()) {
                 feed.send();
             }
+            queued += feed.unsent.size();
+        }
+        if (queued > (connection.isLender() ? MAX_QUEUED_OF_A_LENDER : TrackerFrame.MAX_RECORDS)) {
+            connection.close("it does not read the changes of its subscriptions");
+        } else {
+            connection.hold(queued * CHANGE_BYTES - heldBytes);
+            heldBytes = queued * CHANGE_BYTES;
         }
     }
 

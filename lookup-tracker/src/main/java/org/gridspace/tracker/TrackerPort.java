@@ -136,7 +136,8 @@ final class TrackerPort implements AutoCloseable {
             channel.close(); // the client has already gone
             return;
         }
-        channel.pipeline().addLast(new ConnectionOpener(this, connections.add(channel)));
+        Connections.Connection connection = connections.add(channel);
+        channel.pipeline().addLast(new PendingInputLimit(connection), new ConnectionOpener(this, connection));
         if (!isSweeping) {
             isSweeping = true;
             threads.loop.schedule(this::sweep, SWEEP_MILLIS, TimeUnit.MILLISECONDS);

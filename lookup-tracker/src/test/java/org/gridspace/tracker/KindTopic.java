@@ -27,9 +27,16 @@ final class KindTopic implements Topic {
 
     /** Starts a tracker that has this topic besides its own. */
     static TrackerServer tracker(TrackerConfig config, ConnectionLimits limits) throws IOException {
+        return tracker(config, limits, Map.of());
+    }
+
+    /** Starts a tracker that also has the given topics. */
+    static TrackerServer tracker(TrackerConfig config, ConnectionLimits limits, Map<String, Topic> more)
+            throws IOException {
         return TrackerServer.start(config, null, limits, view -> {
             Map<String, Topic> topics = new HashMap<>(Topics.of(view));
             topics.put(NAME, new KindTopic(view));
+            topics.putAll(more);
             return topics;
         });
     }

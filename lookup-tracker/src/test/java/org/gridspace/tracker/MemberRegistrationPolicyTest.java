@@ -246,6 +246,22 @@ class MemberRegistrationPolicyTest {
         assertThat(stored.attributeSets).singleElement().isInstanceOf(Peer.class);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"LENDER", "WORKER"})
+    void register_withAListOfTrackers_keepsItExceptFromALender(Role role) throws Exception {
+        Caller caller = join(role);
+        UUID id = caller.newId();
+        Map<String, String> attributes = Map.of("trackers", "127.0.0.1:1", "slots", "4");
+        var info = new MemberInfo(MemberInfo.WORKER, "w", id, "127.0.0.1:1", attributes);
+
+        caller.register(id, "a proxy", new FoundMember(info, Instant.EPOCH).peer());
+
+        assertThat(Registrations.of(host.registrar))
+                .filteredOn(member -> member.info().id().equals(id))
+                .extracting(member -> member.info().attributes())
+                .containsExactly(role == Role.LENDER ? Map.of("slots", "4") : attributes);
+    }
+
     @Test
     void lender_atItsLimit_registersAnotherWorkerOnlyAfterOneHasLeft() throws Exception {
         Caller lender = join(Role.LENDER);

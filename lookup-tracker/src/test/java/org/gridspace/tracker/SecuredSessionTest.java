@@ -1,9 +1,13 @@
 package org.gridspace.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -11,11 +15,16 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import javax.net.ssl.SSLEngine;
 import net.jini.core.discovery.LookupLocator;
+import org.gridspace.discovery.FrameBody;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.TopicClient;
+import org.gridspace.discovery.TrackerFrame;
 import org.gridspace.discovery.TrackerFrame.Type;
 import org.gridspace.keys.CredentialsDirectory;
 import org.gridspace.keys.GridSockets;
@@ -29,6 +38,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the connections to the tracker of a secured grid. */
 class SecuredSessionTest {
@@ -58,7 +69,8 @@ class SecuredSessionTest {
                 List.of(Members.ownGroup()),
                 false,
                 Identity.load(folder.resolve("admin")));
-        tracker = KindTopic.tracker(config, new ConnectionLimits(5, 3, 2, 600_000, Long.MAX_VALUE));
+        var limits = new ConnectionLimits(5, 3, 2, 600_000, BacklogTopic.RECORD_BYTES + (4 << 20));
+        tracker = KindTopic.tracker(config, limits, Map.of(BacklogTopic.NAME, new BacklogTopic()));
         open.push(tracker);
         place = new HostPort(tracker.address().host(), tracker.address().port());
     }
@@ -112,6 +124,85 @@ class SecuredSessionTest {
                 .put((byte) Type.CALL.ordinal())
                 .array());
         assertThat(session.awaitEnd()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LENDER, 1026", "WORKER, 80000"}) // the limit of a lender's session, and that of all unsent data
+    void changes_tooManyAreUnread_endTheSession(Role role, int removals) throws Exception {
+        RawSession slow = raw(member("slow", role));
+        RawSession bystander = raw(member("bystander", Role.WORKER));
+        assertThat(bystander.connections()).isEqualTo(2);
+
+        BacklogTopic.queue(slow, removals);
+
+        await().atMost(PATIENCE).until(() -> bystander.connections() == 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LENDER, 1024", "WORKER, 2000"})
+    void changes_queuedWithinTheLimits_allArrive(Role role, int removals) throws Exception {
+        RawSession slow = raw(member("slow", role));
+        BacklogTopic.queue(slow, removals);
+
+        int received = 0;
+        while (received < removals) {
+            TrackerFrame frame = slow.read();
+            if (frame.type() == Type.CHANGES) {
+                received += new FrameBody.Reader(frame.body()).ids().size();
+            }
+        }
+        assertThat(slow.connections()).isEqualTo(1);
+    }
+
+    @Test
+    void queries_ofALenderBeyondItsBurst_areDelayedEvenIfItReconnects() throws Exception {
+        Identity lender = member("lender", Role.LENDER);
+        byte[] question = new FrameBody.Writer()
+                .text(KindTopic.NAME)
+                .pairs(KindTopic.of(MemberInfo.SPACE))
+                .bytes();
+        long start = System.nanoTime();
+
+        for (int connection = 0; connection < 2; connection++) {
+            try (RawSession session = raw(lender)) {
+                for (int id = 1; id <= 115; id++) {
+                    session.send(Type.QUERY, id, question);
+                }
+                for (int id = 1; id <= 115; id++) {
+                    assertThat(session.read().type()).isEqualTo(Type.REPLY);
+                }
+            }
+        }
+
+        // 200 queries pass at once, and then ten per second. A busy machine can only make this take longer.
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(2_900));
+    }
+
+    @Test
+    void stranger_keepsSendingWhileItsHandshakeWaits_isDropped() throws Exception {
+        var keys = authority.own();
+        InetAddress host = InetAddress.getByName(GridNetwork.LOOPBACK);
+        var gate = new Semaphore(0);
+        try (var port = new TrackerPort(host, 0, keys, null, ConnectionLimits.DEFAULT);
+                var stranger = new Socket(host, port.port())) {
+            port.threads.handshakes.execute(gate::acquireUninterruptibly);
+            port.threads.handshakes.execute(gate::acquireUninterruptibly);
+            port.serve(new TrackerPort.Services(null, null, null));
+            SSLEngine client = keys.engine(new InetSocketAddress(host, port.port()));
+            ByteBuffer hello = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+            client.wrap(ByteBuffer.allocate(0), hello);
+            stranger.getOutputStream().write(hello.array(), 0, hello.position());
+
+            byte[] mebibyte = new byte[1 << 20];
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < 32; i++) {
+                            stranger.getOutputStream().write(mebibyte);
+                        }
+                    })
+                    .isInstanceOf(IOException.class);
+        } finally {
+            gate.release(2);
+        }
     }
 
     @Test

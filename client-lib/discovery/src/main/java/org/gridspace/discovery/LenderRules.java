@@ -1,6 +1,7 @@
 package org.gridspace.discovery;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,15 @@ public final class LenderRules {
                 && GossipMessage.isWithinSizeLimit(member);
     }
 
+    /** Removes the list of trackers from the description of a lender's worker, because other members would use it. */
+    public static FoundMember withoutTrackers(FoundMember worker) {
+        MemberInfo info = worker.info();
+        var attributes = new HashMap<>(info.attributes());
+        attributes.remove(TrackerHints.TRACKERS);
+        return new FoundMember(
+                new MemberInfo(info.kind(), info.name(), info.id(), info.address(), attributes), worker.since());
+    }
+
     /**
      * Returns the part of a lender's gossip message that the receiver accepts.
      *
@@ -43,7 +53,8 @@ public final class LenderRules {
             UUID id = sighting.member().info().id();
             if (mayAnnounce(lender, sighting.member()) && (workers.size() < MAX_WORKERS || workers.contains(id))) {
                 workers.add(id);
-                accepted.add(sighting);
+                accepted.add(
+                        new MemberSighting(withoutTrackers(sighting.member()), sighting.ageMillis(), sighting.isOwn()));
             }
         }
         return accepted;

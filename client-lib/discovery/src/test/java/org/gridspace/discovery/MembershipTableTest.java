@@ -72,6 +72,20 @@ class MembershipTableTest {
     }
 
     @Test
+    void merge_fromALenderThatNamesTrackers_keepsOnlyTheOtherAttributes() {
+        var table = table();
+        var info = new MemberInfo(
+                MemberInfo.WORKER, "w", ServiceIds.newId(LENDER), "lent:1", Map.of("trackers", "lent:2", "slots", "4"));
+        var sighting = new MemberSighting(new FoundMember(info, Instant.EPOCH), 0, true);
+
+        table.merge(new GossipMessage(LENDER, List.of(sighting), 0, null), 0);
+
+        assertThat(table.sightings(0))
+                .extracting(each -> each.member().info().attributes())
+                .containsExactly(Map.of("slots", "4"));
+    }
+
+    @Test
     void merge_manyMessagesFromALender_cannotFillTheTable() {
         var table = table();
         for (int i = 0; i < 2 * LenderRules.MAX_WORKERS; i++) {
