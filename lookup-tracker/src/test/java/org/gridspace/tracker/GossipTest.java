@@ -6,17 +6,24 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.gridspace.discovery.GridDiscovery;
+import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
+import org.gridspace.discovery.NodeCard;
+import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.discovery.WorkerNeeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +86,43 @@ class GossipTest {
 
         await().atMost(LONG).until(() -> told.contains("by memory"));
         await().atMost(LONG).until(() -> names(stranger).equals(List.of("by memory", "by name", "old")));
+    }
+
+    @Test
+    void demand_inALargeGridThatHasJustLostItsTracker_spreadsThroughTheContacts() throws Exception {
+        TrackerServer tracker = tracker();
+        List<GridNetwork> networks =
+                Stream.generate(() -> network(tracker.address())).limit(40).toList();
+        List<GridMember> spaces = new ArrayList<>();
+        for (GridNetwork network : networks) {
+            spaces.add(kept(GridMember.join(network, nodeSpace(spaces.size(), SpaceDemand.NONE), "proxy")));
+            assertThat(spaces.get(spaces.size() - 1).awaitRegistered(LONG)).isTrue();
+        }
+        tracker.close();
+        await().atMost(LONG)
+                .until(() -> networks.stream()
+                        .allMatch(network -> network.gossip().trackers().isEmpty()));
+
+        MemberInfo busy = nodeSpace(0, new SpaceDemand(true, List.of(new SpaceDemand.Want(WorkerNeeds.ANY, 8, 8))));
+        spaces.get(0).replace(busy, "proxy", Map.of());
+
+        await().atMost(LONG)
+                .until(() -> networks.stream()
+                                .filter(network -> network.gossip()
+                                        .members()
+                                        .anyMatch(member -> MemberQuery.SPACES_WITH_DEMAND.matches(member.info())))
+                                .count()
+                        > networks.size() / 2);
+    }
+
+    private static MemberInfo nodeSpace(int number, SpaceDemand demand) {
+        String name = "node" + number;
+        return new MemberInfo(
+                MemberInfo.SPACE,
+                name,
+                new UUID(number, 31L * name.hashCode()),
+                "127.0.0.1:1",
+                Map.of(NodeCard.ATTRIBUTE, name, SpaceDemand.ATTRIBUTE, demand.text()));
     }
 
     @Test
