@@ -531,7 +531,7 @@ public final class Gossip {
         searches.forEach(search -> search.learnFrom(members, false));
         ActiveState now = active;
         if (now != null && (news != MembershipTable.News.NONE || !replacedTrackers || !isAlone)) {
-            if (news == MembershipTable.News.DEMAND && isAlone) {
+            if (news == MembershipTable.News.DEMAND) {
                 now.rounds.spread(GossipPlan.RELAYED);
             }
             cache(now, List.of());

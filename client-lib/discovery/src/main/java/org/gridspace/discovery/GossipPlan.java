@@ -36,6 +36,9 @@ final class GossipPlan {
     private static final int MAX_GRACE_MILLIS = 30_000;
     private static final int JITTER_MILLIS = 500;
 
+    /** The time by which one member may notice the loss of a tracker later than another. */
+    private static final long DETECTION_MILLIS = 30_000;
+
     /** The number of processes that contact one host in each round, at most. */
     private static final int CALLERS_PER_HOST = 32;
 
@@ -47,6 +50,7 @@ final class GossipPlan {
     private int searched;
     private int quickRounds;
     private int extraCalls;
+    private long spreadMillis;
     private boolean isPostponed;
     private double hostCredit;
 
@@ -82,7 +86,7 @@ final class GossipPlan {
         search(nowMillis
                 + (isLarge ? random.nextInt(MIN_GRACE_MILLIS, MAX_GRACE_MILLIS) : random.nextInt(JITTER_MILLIS)));
         quickRounds = 0;
-        extraCalls = 0;
+        extraCalls = nowMillis - spreadMillis < DETECTION_MILLIS ? extraCalls : 0;
         isPostponed = true;
     }
 
@@ -91,8 +95,9 @@ final class GossipPlan {
         return isPostponed;
     }
 
-    /** Contacts some members without waiting for the next round. */
-    synchronized void spread(int calls) {
+    /** Contacts some members without waiting for the next round: now, or as soon as the tracker is found to be lost. */
+    synchronized void spread(int calls, long nowMillis) {
+        spreadMillis = nowMillis;
         extraCalls = Math.max(extraCalls, calls);
     }
 

@@ -45,7 +45,7 @@ final class GossipScheduler implements AutoCloseable {
 
     /** Contacts the given number of members at once if no tracker answers. */
     void spread(int calls) {
-        plan.spread(calls);
+        plan.spread(calls, Gossip.now());
         wakeUp();
     }
 
@@ -87,7 +87,9 @@ final class GossipScheduler implements AutoCloseable {
                 .flatMap(member -> SpaceDemand.of(member).stream())
                 .anyMatch(demand -> demand.waiting() > 0);
         plan.postpone(isLarge && !hasWaitingTasks, Gossip.now());
-        plan.spread(hasWaitingTasks ? GossipPlan.WIDE : 0);
+        if (hasWaitingTasks) {
+            plan.spread(GossipPlan.WIDE, Gossip.now());
+        }
     }
 
     private long refreshContacts() {

@@ -3,6 +3,7 @@ package org.gridspace.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import org.gridspace.discovery.SimulatedGossip.Node;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,17 @@ class GossipSimulationTest {
         grid.run(2);
 
         assertThat(knowing(grid, busy)).isGreaterThan(170);
+    }
+
+    @Test
+    void demand_heardJustBeforeTheTrackerIsFoundToBeLost_isPassedOnButOldDemandIsNot() {
+        var plan = new GossipPlan(new Random(SEED), 0);
+        plan.spread(GossipPlan.RELAYED, 0);
+        plan.postpone(true, 2_000);
+        assertThat(plan.isSpreading()).isTrue();
+
+        plan.postpone(true, 60_000);
+        assertThat(plan.isSpreading()).isFalse();
     }
 
     @Test

@@ -61,7 +61,7 @@ final class SimulatedGossip {
         FoundMember publish(SpaceDemand demand) {
             members.set(0, member(MemberInfo.SPACE, members.get(0).info().id(), demand));
             if (table.add(members.get(0))) {
-                plan.spread(GossipPlan.WIDE);
+                plan.spread(GossipPlan.WIDE, nowMillis);
             }
             return members.get(0);
         }
@@ -110,7 +110,7 @@ final class SimulatedGossip {
             largestMessage = Math.max(largestMessage, message.sightings().size());
             contactMillis = nowMillis;
             if (table.merge(message, nowMillis) == MembershipTable.News.DEMAND) {
-                plan.spread(GossipPlan.RELAYED);
+                plan.spread(GossipPlan.RELAYED, nowMillis);
             }
         }
     }
