@@ -11,6 +11,7 @@ import org.gridspace.allocation.WorkerAllocator;
 import org.gridspace.allocation.WorkerStatus;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FoundSpace;
+import org.gridspace.discovery.LenderRules;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.keys.Member;
@@ -27,6 +28,11 @@ final class CallTopic implements Topic {
 
     private static final long MAX_PAUSE_MILLIS = 250;
 
+    /** The most workers of one member. A subscription may outlive its worker's connection, hence the factor. */
+    private static final int MAX_OF_A_LENDER = 2 * LenderRules.MAX_WORKERS;
+
+    private static final int MAX_OF_A_WORKER = 4_096;
+
     private final MemberView view;
     private final LongSupplier clockMillis;
     private final WorkerAllocator<Subscriber> workers;
@@ -35,6 +41,7 @@ final class CallTopic implements Topic {
     private final WorkerAllocator<Subscriber> lenders;
 
     private final Map<Subscriber, Set<UUID>> calls = new HashMap<>();
+    private final Map<String, Integer> countByMember = new HashMap<>();
     private final Map<UUID, FoundMember> alwaysServed = new HashMap<>();
     private long earliestMillis = Long.MIN_VALUE;
     private long dueMillis = NEVER;
@@ -57,6 +64,11 @@ final class CallTopic implements Topic {
 
     @Override
     public void subscribe(Subscriber subscriber, Map<String, String> parameters) {
+        Member member = subscriber.member();
+        int limit = allocatorOf(subscriber) == workers ? MAX_OF_A_WORKER : MAX_OF_A_LENDER;
+        if (member != null && countByMember.merge(member.name(), 1, Integer::sum) > limit) {
+            throw new IllegalArgumentException("at most " + limit + " workers of " + member + " are called");
+        }
         WorkerStatus status = WorkerStatus.of(parameters);
         calls.put(subscriber, Set.of());
         alwaysServed.values().forEach(subscriber::put);
@@ -72,6 +84,10 @@ final class CallTopic implements Topic {
 
     @Override
     public void unsubscribe(Subscriber subscriber) {
+        Member member = subscriber.member();
+        if (member != null) {
+            countByMember.computeIfPresent(member.name(), (name, count) -> count == 1 ? null : count - 1);
+        }
         calls.remove(subscriber);
         allocatorOf(subscriber).removeWorker(subscriber);
         requestRound();

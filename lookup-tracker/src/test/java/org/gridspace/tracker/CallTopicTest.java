@@ -1,6 +1,8 @@
 package org.gridspace.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.gridspace.allocation.WorkerStatus;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.MemberInfo;
@@ -127,6 +130,19 @@ class CallTopicTest {
         register("a:1", waiting(1));
         assertThat(called(workers)).hasSize(3);
         assertThat(called(others)).hasSize(3);
+    }
+
+    @Test
+    void lender_withTooManySubscriptions_isRefusedUntilOneEnds() {
+        Map<String, String> status = Map.of("id", SPACE.toString());
+        List<Worker> same =
+                Stream.generate(() -> new Worker(Role.LENDER)).limit(66).toList();
+        same.subList(0, 64).forEach(worker -> topic.subscribe(worker, status));
+        assertThatIllegalArgumentException().isThrownBy(() -> topic.subscribe(same.get(64), status));
+        topic.unsubscribe(same.get(64));
+
+        topic.unsubscribe(same.get(0));
+        assertThatNoException().isThrownBy(() -> topic.subscribe(same.get(65), status));
     }
 
     @Test

@@ -27,6 +27,9 @@ final class ShareBalancer {
     /** The most slots that the workers of one member may add to a group with other members. */
     private static final int MAX_POOLED_SLOTS = 32;
 
+    /** Limits the time that one member can cost. Its further workers are balanced as if they had no weights. */
+    private static final int MAX_GROUPS_PER_MEMBER = 4;
+
     private static final int SAMPLED_WORKERS = 8;
     private static final long MIN_PAUSE_MILLIS = 250;
     private static final int MAX_MOVES_PER_ROUND = 2_000;
@@ -98,12 +101,19 @@ final class ShareBalancer {
                 .distinct()
                 .toList();
         Map<Map<String, Integer>, Map<String, Integer>> resolved = new HashMap<>();
+        Map<String, Set<GroupKey>> keysByMember = new HashMap<>();
         Map<GroupKey, List<WorkerState>> members = new LinkedHashMap<>();
         for (WorkerState worker : workers) {
             int slots = slotsByMember.getOrDefault(worker.memberName(), 0);
             var key = new GroupKey(
                     slots > MAX_POOLED_SLOTS && slots > worker.slots() ? worker.memberName() : "",
                     resolved.computeIfAbsent(worker.status().weights(), weights -> byOwnerKey(weights, owners)));
+            Set<GroupKey> own = keysByMember.computeIfAbsent(worker.memberName(), any -> new HashSet<>());
+            if (worker.memberName().isEmpty() || own.size() < MAX_GROUPS_PER_MEMBER || own.contains(key)) {
+                own.add(key);
+            } else {
+                key = new GroupKey(worker.memberName(), Map.of());
+            }
             members.computeIfAbsent(key, any -> new ArrayList<>()).add(worker);
         }
         Map<GroupKey, WorkerGroup> next = new LinkedHashMap<>();

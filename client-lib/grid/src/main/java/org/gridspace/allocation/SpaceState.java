@@ -1,7 +1,7 @@
 package org.gridspace.allocation;
 
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,33 +9,30 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import org.gridspace.common.Backoff;
 import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.discovery.WorkerNeeds;
 
-/**
- * Tracks the wants of one space, the workers that are called to it, and the workers for which a call is futile because
- * they get no tasks there. Confined to the allocator's thread.
- */
+/** Tracks the wants of one space, and the workers that are called to it. Confined to the allocator's thread. */
 final class SpaceState {
-    /** The time for which tasks must have waited before a worker's report that it gets none counts. */
-    private static final long PATIENCE_MILLIS = 4_000;
-
     /** The time that the first worker of a want gets to connect and take a task. */
     private static final long PROTECTED_MILLIS = 2_000;
 
-    private static final Backoff RETRY_MILLIS = new Backoff(30_000, 600_000);
+    /** The rate of new calls. More would queue up for the host's TLS handshakes until each of them times out. */
+    private static final double CALLS_PER_MILLI = 0.08;
+
+    private static final double MAX_CALLS_AT_ONCE = 128;
 
     private final UUID id;
     private final Set<WorkerState> called = new LinkedHashSet<>();
-    private final Map<WorkerState, Long> futileUntilMillis = new HashMap<>();
-    private final Map<WorkerState, Long> pauseMillis = new HashMap<>();
     private Map<WorkerNeeds, WantState> wants = new LinkedHashMap<>();
     private String address = "";
-    private long renewedAtMillis;
+    private double allowedCalls = MAX_CALLS_AT_ONCE;
+    private long reviewedAtMillis;
 
-    SpaceState(UUID id) {
+    SpaceState(UUID id, long nowMillis) {
+        this.reviewedAtMillis = nowMillis;
         this.id = id;
     }
 
@@ -51,9 +48,9 @@ final class SpaceState {
         return called;
     }
 
-    /** Applies the published demand. A new address or more work gives every worker another try. */
+    /** Applies the published demand. */
     void update(String at, SpaceDemand demand, Collection<WorkerState> workers, long nowMillis) {
-        boolean isNews = !at.equals(address);
+        boolean hasMoved = !at.equals(address);
         address = at;
         Map<WorkerNeeds, WantState> next = new LinkedHashMap<>();
         for (SpaceDemand.Want want : demand.wants()) {
@@ -62,15 +59,10 @@ final class SpaceState {
                 state = new WantState(this, want.needs());
                 workers.forEach(state::checkSuitable);
             }
-            isNews |= state.update(want, nowMillis);
+            state.update(want, hasMoved, nowMillis);
             next.put(want.needs(), state);
         }
         wants = next;
-        if (isNews) {
-            renewedAtMillis = nowMillis;
-            futileUntilMillis.clear();
-            pauseMillis.clear();
-        }
     }
 
     /**
@@ -78,78 +70,36 @@ final class SpaceState {
      *
      * @param mayKeepTrying tests whether a worker for which the call is futile may be one of the few that stay
      */
-    void review(Predicate<WorkerState> mayKeepTrying, long nowMillis) {
-        futileUntilMillis.values().removeIf(until -> until <= nowMillis);
-        for (WantState want : wants()) {
-            want.advance(nowMillis);
-            want.resetCalled();
-        }
-        Set<WorkerState> unneeded = new LinkedHashSet<>();
+    void review(BiPredicate<WorkerState, WantState> mayKeepTrying, long nowMillis) {
+        allowedCalls = Math.min(MAX_CALLS_AT_ONCE, allowedCalls + (nowMillis - reviewedAtMillis) * CALLS_PER_MILLI);
+        reviewedAtMillis = nowMillis;
+        wants().forEach(want -> want.advance(nowMillis));
         for (WorkerState worker : called) {
-            if (getsNoTasks(worker, nowMillis)) {
-                markFutile(worker, nowMillis);
-            }
-            if (isNeeded(worker)) {
-                count(worker, nowMillis);
-            } else {
-                unneeded.add(worker);
-            }
+            long sinceMillis = Objects.requireNonNull(worker.calls().get(this)).sinceMillis();
+            wants().forEach(want -> want.observe(worker, sinceMillis, nowMillis));
         }
-        int kept = called.size() - unneeded.size();
+        List<WorkerState> unneeded = new ArrayList<>(called);
+        unneeded.removeIf(worker ->
+                keepIf(worker, want -> want.canUse(worker) && (want.isActive() || want.lacks(worker)), nowMillis));
+        unneeded.removeIf(
+                worker -> keepIf(worker, want -> want.lacks(worker) && mayKeepTrying.test(worker, want), nowMillis));
         for (WorkerState worker : unneeded) {
-            if (kept < WantState.FEW_WORKERS
-                    && isFutileFor(worker)
-                    && isSuitable(worker)
-                    && mayKeepTrying.test(worker)) {
-                kept++; // a few keep trying, and notice at once when the obstacle is gone
-            } else {
-                called.remove(worker);
-                worker.remove(this);
-            }
+            called.remove(worker);
+            worker.remove(this);
         }
     }
 
-    private boolean getsNoTasks(WorkerState worker, long nowMillis) {
-        if (!worker.status().idleSpaces().contains(id)) {
-            return false;
+    private boolean keepIf(WorkerState worker, Predicate<WantState> isNeeded, long nowMillis) {
+        boolean keeps = !id.equals(worker.status().home()) && wants().stream().anyMatch(isNeeded);
+        if (keeps) {
+            wants().forEach(want -> want.countCall(worker, nowMillis));
         }
-        long longAgo = nowMillis - PATIENCE_MILLIS;
-        return renewedAtMillis <= longAgo
-                && Objects.requireNonNull(worker.calls().get(this)).sinceMillis() <= longAgo
-                && wants().stream().anyMatch(want -> want.isSuitable(worker) && want.hasWaitedSince(longAgo));
+        return keeps;
     }
 
-    private void markFutile(WorkerState worker, long nowMillis) {
-        long before = pauseMillis.getOrDefault(worker, 0L);
-        long pause = isFutileFor(worker) ? before : RETRY_MILLIS.after(before);
-        pauseMillis.put(worker, pause);
-        futileUntilMillis.put(worker, nowMillis + pause);
-    }
-
-    boolean isFutileFor(WorkerState worker) {
-        return !futileUntilMillis.isEmpty() && futileUntilMillis.containsKey(worker);
-    }
-
-    /** Records that a worker gets tasks from this space again. */
-    void markUseful(WorkerState worker) {
-        futileUntilMillis.remove(worker);
-        pauseMillis.remove(worker);
-    }
-
-    private boolean isNeeded(WorkerState worker) {
-        if (id.equals(worker.status().home())) {
-            return false;
-        }
-        for (WantState want : wants()) {
-            if (want.canUse(worker) && (want.isActive() || want.called() < want.minimum())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean isSuitable(WorkerState worker) {
-        return wants().stream().anyMatch(want -> want.isSuitable(worker));
+    /** Returns whether the rate of new calls allows another one. */
+    boolean acceptsCall() {
+        return allowedCalls >= 1;
     }
 
     /** Returns whether tasks for the worker are waiting, or were waiting a moment ago. */
@@ -173,21 +123,14 @@ final class SpaceState {
         boolean isFirst = wants().stream().anyMatch(want -> want.isUrgent(nowMillis) && want.canUse(worker));
         called.add(worker);
         worker.add(this, new WorkerState.Call(nowMillis, isFirst ? nowMillis + PROTECTED_MILLIS : nowMillis));
-        count(worker, nowMillis);
-    }
-
-    private void count(WorkerState worker, long nowMillis) {
-        for (WantState want : wants()) {
-            if (want.canUse(worker)) {
-                want.countCall(nowMillis);
-            }
-        }
+        allowedCalls--;
+        wants().forEach(want -> want.countCall(worker, nowMillis));
     }
 
     void withdraw(WorkerState worker) {
         if (called.remove(worker)) {
             worker.remove(this);
-            wants().stream().filter(want -> want.canUse(worker)).forEach(WantState::uncountCall);
+            wants().forEach(want -> want.uncountCall(worker));
         }
     }
 
@@ -198,7 +141,6 @@ final class SpaceState {
     /** Removes all references to a worker that has left. */
     void forget(WorkerState worker) {
         withdraw(worker);
-        markUseful(worker);
         wants().forEach(want -> want.forget(worker));
     }
 }

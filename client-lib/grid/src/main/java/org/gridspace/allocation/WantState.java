@@ -25,17 +25,27 @@ final class WantState {
     /** The number of owners beyond its quorum that a master needs if results disagree. */
     private static final int SPARE_OWNERS = 2;
 
+    /** The time for which tasks must have waited before a worker's report that it gets none counts. */
+    private static final long PATIENCE_MILLIS = 4_000;
+
+    /** The longest pause for a worker that a quorum may need. A master waits 20 s for a further owner. */
+    private static final long QUORUM_RETRY_MILLIS = 10_000;
+
     private static final int MAX_WORKERS = 1 << 20;
 
     private final SpaceState space;
     private final WorkerNeeds needs;
     private final Set<WorkerState> suitable = new HashSet<>();
+    private final FutileCalls futile = new FutileCalls();
+    private final Set<WorkerState> present = new HashSet<>();
+    private final Set<String> presentOwners = new HashSet<>();
     private int called;
     private int quota;
-    private int peakSlots;
+    private int slots;
     private boolean isWaiting;
     private boolean isActive;
     private long changedAtMillis;
+    private long renewedAtMillis;
     private long steppedAtMillis;
     private long urgentAtMillis = Long.MAX_VALUE;
 
@@ -56,9 +66,14 @@ final class WantState {
         return needs.purpose() == WorkerNeeds.Purpose.CREDITS;
     }
 
-    /** Applies the published numbers. Returns whether the want is larger than ever before. */
-    boolean update(Want want, long nowMillis) {
+    /** Applies the published numbers. A new address or new tasks give every worker another try. */
+    void update(Want want, boolean hasMoved, long nowMillis) {
         boolean waits = want.waiting() > 0 || isForCredits();
+        if (hasMoved || waits != isWaiting || want.slots() > slots) {
+            renewedAtMillis = nowMillis;
+            futile.clear();
+        }
+        slots = want.slots();
         if (waits != isWaiting) {
             isWaiting = waits;
             isActive = true;
@@ -72,13 +87,17 @@ final class WantState {
         if (waits) {
             quota = Math.max(quota, FEW_WORKERS + want.slots() / 2);
         }
-        boolean hasGrown = want.slots() > peakSlots;
-        peakSlots = Math.max(peakSlots, want.slots());
-        return hasGrown;
     }
 
-    /** Raises the number of workers while tasks keep waiting, and lowers it when none has waited for a while. */
+    /**
+     * Begins a round, in which the calls are counted again. Raises the number of workers while tasks keep waiting, and
+     * lowers it when none has waited for a while.
+     */
     void advance(long nowMillis) {
+        called = 0;
+        present.clear();
+        presentOwners.clear();
+        futile.expire(nowMillis);
         if (isWaiting && nowMillis - steppedAtMillis >= STEP_MILLIS) {
             steppedAtMillis = nowMillis;
             quota = Math.min(MAX_WORKERS, 2 * quota);
@@ -115,8 +134,36 @@ final class WantState {
         return isWaiting;
     }
 
-    boolean hasWaitedSince(long millis) {
-        return isWaiting && changedAtMillis <= millis;
+    /** Evaluates the report of a worker that has been called since the given time. */
+    void observe(WorkerState worker, long sinceMillis, long nowMillis) {
+        if (!isWaiting || !suitable.contains(worker)) {
+            return;
+        }
+        if (worker.status().idleSpaces().contains(space.id())) {
+            if (nowMillis - Math.max(sinceMillis, renewedAtMillis) >= PATIENCE_MILLIS) {
+                futile.add(worker, nowMillis);
+            }
+        } else if (nowMillis - sinceMillis >= 2 * PATIENCE_MILLIS) {
+            futile.onTasks(worker, nowMillis);
+        }
+    }
+
+    /**
+     * Returns whether the worker would be one of the few that the want has at all times. They notice at once when there
+     * is a task for them, and for a quorum they belong to enough owners.
+     */
+    boolean lacks(WorkerState worker) {
+        boolean addsAnOwner =
+                neededOwners() > 1 && presentOwners.size() < neededOwners() && !presentOwners.contains(worker.owner());
+        return suitable.contains(worker) && (present.size() < minimum() || addsAnOwner);
+    }
+
+    boolean isFutileFor(WorkerState worker) {
+        return futile.contains(worker);
+    }
+
+    boolean hasFutileWorkers() {
+        return !futile.isEmpty();
     }
 
     /** Returns whether tasks are waiting, or were waiting a moment ago. */
@@ -149,19 +196,16 @@ final class WantState {
 
     void forget(WorkerState worker) {
         suitable.remove(worker);
+        futile.remove(worker);
     }
 
     boolean hasSuitableWorkers() {
         return !suitable.isEmpty();
     }
 
-    boolean isSuitable(WorkerState worker) {
-        return suitable.contains(worker);
-    }
-
     /** Returns whether the worker is suitable, and has not recently failed to get a task from the space. */
     boolean canUse(WorkerState worker) {
-        return suitable.contains(worker) && !space.isFutileFor(worker);
+        return suitable.contains(worker) && !futile.contains(worker);
     }
 
     /** Returns the number of called workers that the want {@linkplain #canUse can use}. */
@@ -169,18 +213,23 @@ final class WantState {
         return called;
     }
 
-    void resetCalled() {
-        called = 0;
-    }
-
-    void countCall(long nowMillis) {
-        called++;
-        if (neededOwners() == 1) {
-            markServed(nowMillis);
+    void countCall(WorkerState worker, long nowMillis) {
+        if (suitable.contains(worker)) {
+            present.add(worker);
+            if (neededOwners() > 1 && presentOwners.add(worker.owner())) {
+                futile.retryBy(worker, nowMillis + QUORUM_RETRY_MILLIS); // in case another space displaces the call
+            }
+        }
+        if (canUse(worker)) {
+            called++;
+            if (neededOwners() == 1) {
+                markServed(nowMillis);
+            }
         }
     }
 
-    void uncountCall() {
-        called--;
+    void uncountCall(WorkerState worker) {
+        present.remove(worker);
+        called -= canUse(worker) ? 1 : 0;
     }
 }

@@ -89,11 +89,6 @@ public final class WorkerAllocator<K> {
         if (!before.attributes().equals(status.attributes())) {
             checkSuitable(worker);
         }
-        for (SpaceState space : worker.calls().keySet()) {
-            if (before.idleSpaces().contains(space.id()) && !status.idleSpaces().contains(space.id())) {
-                space.markUseful(worker);
-            }
-        }
     }
 
     private void checkSuitable(WorkerState worker) {
@@ -113,7 +108,8 @@ public final class WorkerAllocator<K> {
         if (demand.isIdle()) {
             removeSpace(id);
         } else {
-            spaces.computeIfAbsent(id, SpaceState::new).update(address, demand, workers.values(), nowMillis);
+            spaces.computeIfAbsent(id, same -> new SpaceState(id, nowMillis))
+                    .update(address, demand, workers.values(), nowMillis);
         }
     }
 
@@ -133,7 +129,7 @@ public final class WorkerAllocator<K> {
     public long allocate(long nowMillis) {
         List<WantState> wants = new ArrayList<>();
         for (SpaceState space : spaces.values()) {
-            space.review(worker -> isAmongFirst(worker, space), nowMillis);
+            space.review(this::mayKeepTrying, nowMillis);
             space.wants().stream().filter(WantState::hasSuitableWorkers).forEach(wants::add);
         }
         Collections.shuffle(wants, random);
@@ -150,7 +146,7 @@ public final class WorkerAllocator<K> {
 
     /** Returns whether the want needs one more worker, and this one is of use. The worker may lack room. */
     private boolean mayCall(WorkerState worker, WantState want) {
-        if (!want.canUse(worker) || worker.serves(want.space())) {
+        if (!want.space().acceptsCall() || !want.canUse(worker) || worker.serves(want.space())) {
             return false;
         }
         return want.missing() > (want.isForCredits() ? 0 : othersAhead(worker, want.space()));
@@ -161,8 +157,9 @@ public final class WorkerAllocator<K> {
         return otherWorkers == 0 ? 0 : Math.floorMod(worker.affinity(space), otherWorkers + 1);
     }
 
-    private boolean isAmongFirst(WorkerState worker, SpaceState space) {
-        return othersAhead(worker, space) < WantState.FEW_WORKERS;
+    /** A worker that decides for itself cannot know whether a quorum has enough owners without it. */
+    private boolean mayKeepTrying(WorkerState worker, WantState want) {
+        return want.neededOwners() > 1 || othersAhead(worker, want.space()) < WantState.FEW_WORKERS;
     }
 
     private void fill(WantState want, long nowMillis) {
@@ -173,7 +170,7 @@ public final class WorkerAllocator<K> {
         for (WorkerState worker : inOrder(
                 want,
                 each -> mayCall(each, want) && (each.hasRoom() || want.isWaiting() && each.spareCall() != null))) {
-            if (want.missing() <= 0) {
+            if (want.missing() <= 0 || !space.acceptsCall()) {
                 break;
             } else if (!worker.hasRoom()) {
                 Objects.requireNonNull(worker.spareCall()).withdraw(worker);
@@ -184,15 +181,18 @@ public final class WorkerAllocator<K> {
 
     /** Calls a few workers even if all have failed to get a task, but only those that have nothing better to do. */
     private void keepTrying(WantState want, long nowMillis) {
-        SpaceState space = want.space();
-        int missing = WantState.FEW_WORKERS - space.called().size();
-        if (missing > 0 && want.isWaiting()) {
-            Predicate<WorkerState> isSpare = worker -> space.isFutileFor(worker)
-                    && want.isSuitable(worker)
-                    && worker.hasRoom()
-                    && !worker.serves(space)
-                    && isAmongFirst(worker, space);
-            inOrder(want, isSpare).stream().limit(missing).forEach(worker -> space.call(worker, nowMillis));
+        if (!want.hasFutileWorkers()) {
+            return;
+        }
+        Predicate<WorkerState> isWanted = worker -> want.isFutileFor(worker)
+                && want.lacks(worker)
+                && worker.hasRoom()
+                && !worker.serves(want.space())
+                && mayKeepTrying(worker, want);
+        for (WorkerState worker : inOrder(want, isWanted)) {
+            if (want.lacks(worker)) {
+                want.space().call(worker, nowMillis);
+            }
         }
     }
 

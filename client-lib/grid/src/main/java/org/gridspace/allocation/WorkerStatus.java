@@ -36,6 +36,10 @@ public record WorkerStatus(
     private static final int MIN_CALLS = 4;
     private static final int MAX_CALLS = 16;
     private static final int MAX_LISTED = 24;
+
+    /** The room for about 25 Java versions, each of which is compared with every want. */
+    private static final int MAX_JAVA_CHARS = 384;
+
     private static final String SLOTS = "slots";
     private static final String ID = "id";
     private static final String WEIGHTS = "weights";
@@ -62,6 +66,8 @@ public record WorkerStatus(
         Map<String, String> kept = new HashMap<>(all);
         kept.keySet().retainAll(ATTRIBUTES);
         kept.replace(JobNeeds.RESTING, "true"); // the reason is long, and changes often
+        kept.computeIfPresent(
+                OfferedJava.ATTRIBUTE, (name, text) -> text.substring(0, Math.min(text.length(), MAX_JAVA_CHARS)));
         return Map.copyOf(kept);
     }
 

@@ -16,6 +16,7 @@ import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OfferedJava;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which workers are called, and how many. {@link ShareBalancerTest} covers the owners' shares. */
@@ -40,10 +41,13 @@ class WorkerAllocatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {200, 1_000})
-    void largeJob_onAnIdleGrid_getsAllWorkersAtOnce(int workers) {
+    @CsvSource({"200, 1", "1000, 11"})
+    void largeJob_onAnIdleGrid_getsAllWorkersAsFastAsAHostAcceptsThem(int workers, int seconds) {
         grid.addWorkers(workers);
-        assertThat(grid.calledTo(grid.addSpace(large("ada")))).hasSize(workers);
+        UUID space = grid.addSpace(large("ada"));
+        assertThat(grid.calledTo(space)).hasSize(128);
+        grid.run(seconds);
+        assertThat(grid.calledTo(space)).hasSize(workers);
     }
 
     @Test
@@ -63,12 +67,12 @@ class WorkerAllocatorTest {
 
     @Test
     void oneTask_thatKeepsWaiting_reachesEveryWorkerWithinTenSeconds_andReleasesThem() {
-        grid.addWorkers(1_000);
+        grid.addWorkers(200);
         UUID space = grid.addSpace(ONE_TASK);
         grid.run(1);
         assertThat(grid.calledTo(space)).hasSize(6);
         grid.run(8);
-        assertThat(grid.calledTo(space)).hasSize(1_000);
+        assertThat(grid.calledTo(space)).hasSize(200);
 
         grid.publish(space, NOTHING_WAITING);
         grid.run(3);
@@ -160,6 +164,69 @@ class WorkerAllocatorTest {
 
         grid.publish(space, large("ada"), large("bob"));
         assertThat(grid.calledTo(space)).hasSize(50);
+    }
+
+    @Test
+    void tasksThatNobodyGets_doNotKeepWorkersFromAnotherJobOfTheSpace() {
+        grid.addWorkers(47);
+        List<Worker> labelled = grid.addWorkers(3, worker -> worker.label("gpu"));
+        Want waiting = oneTask(Set.of(), 0, Set.of("gpu"), 1);
+        UUID space = grid.addSpace(large("bob"), waiting);
+        grid.publish(space, large("bob"), new Want(waiting.needs(), 1, 0));
+        runWithoutTasks(space, 10);
+        assertThat(grid.calledTo(space)).containsAll(labelled).hasSizeLessThan(7);
+
+        grid.publish(space, large("bob"), new Want(tasksOf("ada"), 128, 0));
+        runWithoutTasks(space, 5);
+        grid.publish(space, large("bob"), new Want(tasksOf("ada"), 128, 128));
+        assertThat(grid.calledTo(space)).hasSize(50);
+    }
+
+    @Test
+    void nextRound_besideATaskThatNobodyGets_hasAllWorkersAgain() {
+        grid.addWorkers(50);
+        UUID space = grid.addSpace(large("ada"));
+        grid.publish(space, ONE_TASK);
+        runWithoutTasks(space, 20);
+        assertThat(grid.calledTo(space)).hasSize(3);
+        grid.publish(space, large("ada"));
+        assertThat(grid.calledTo(space)).hasSize(50);
+    }
+
+    /** A lender can fill the demand with subtasks that match no worker. */
+    @Test
+    void tasks_thatTheDemandDoesNotShow_bringAllWorkersBackOnceOneGetsThem() {
+        grid.addWorkers(50);
+        UUID space = grid.addSpace(large("ada"));
+        runWithoutTasks(space, 200);
+        assertThat(grid.calledTo(space)).hasSize(3);
+        grid.calledTo(space).get(0).change(its -> its.idle = Set.of());
+        grid.run(0);
+        assertThat(grid.calledTo(space)).hasSize(50);
+    }
+
+    @Test
+    void pause_ofAWorkerThatHasHadTasksSince_isShortAgain() {
+        grid.addWorkers(50);
+        UUID space = grid.addSpace(large("ada"));
+        runWithoutTasks(space, 200);
+        grid.workers.forEach(worker -> worker.change(its -> its.idle = Set.of()));
+        grid.run(10);
+        runWithoutTasks(space, 10);
+        assertThat(grid.calledTo(space)).hasSize(3);
+        runWithoutTasks(space, 22);
+        assertThat(grid.calledTo(space)).as("the released workers").hasSize(47);
+    }
+
+    @Test
+    void quorum_whileItsSpareOwnersGetNoTasks_keepsThem() {
+        grid.addWorkers(20, worker -> worker.member = "large");
+        List<Worker> rare = grid.addWorkers(4);
+        UUID space = grid.addSpace(oneTask(Set.of(), 0, Set.of(), 3));
+        for (int second = 0; second < 60; second++) {
+            runWithoutTasks(space, 1);
+            assertThat(grid.calledTo(space)).containsAll(rare);
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.gridspace.job.JobNeeds;
+import org.gridspace.job.OfferedJava;
 import org.junit.jupiter.api.Test;
 
 class WorkerStatusTest {
@@ -34,6 +35,12 @@ class WorkerStatusTest {
                 true,
                 IntStream.range(0, 1_000).mapToObj(i -> new UUID(0, i)).collect(Collectors.toSet()));
         assertThat(status.toParameters().toString()).hasSizeLessThan(7_500);
+    }
+
+    @Test
+    void of_hundredsOfJavaVersions_keepsAFew() {
+        WorkerStatus status = WorkerStatus.of(Map.of("id", ID.toString(), "java", "17 full all, ".repeat(600)));
+        assertThat(OfferedJava.of(status.attributes())).hasSizeBetween(20, 32);
     }
 
     @Test

@@ -26,6 +26,7 @@ final class CallMerger {
     private final WorkerAllocator<CallMerger> allocator;
     private WorkerStatus status;
     private boolean isLive;
+    private boolean isInformed;
     private long lostAtMillis;
     private Map<UUID, FoundMember> pushed = new LinkedHashMap<>();
     private Map<UUID, FoundMember> listed = Map.of();
@@ -52,6 +53,7 @@ final class CallMerger {
             lostAtMillis = nowMillis;
         }
         isLive = listing.isLive();
+        isInformed = listing.isInformed();
         Map<UUID, FoundMember> before = listed;
         listed = byId(listing.listed());
         before.keySet().stream().filter(id -> !listed.containsKey(id)).forEach(allocator::removeSpace);
@@ -81,9 +83,9 @@ final class CallMerger {
         return !listed.isEmpty() || !isLive && !pushed.isEmpty();
     }
 
-    /** Returns the spaces to serve. The calls of a lost tracker hold for as long as they lead to tasks. */
+    /** Returns the spaces to serve. The calls of a lost tracker hold while they lead to tasks, or nothing replaces them. */
     List<FoundMember> spaces(long nowMillis) {
-        if (!isLive) {
+        if (!isLive && isInformed) {
             pushed.keySet().removeAll(status.idleSpaces());
         }
         Map<UUID, FoundMember> all = new LinkedHashMap<>(pushed);

@@ -123,16 +123,18 @@ final class SpaceSelector {
     }
 
     private boolean mayLinger(Stay stay, long nowMillis) {
-        return stay.activity != Activity.DISCONNECTED
-                && (!isInformed || stay.hasWorked && nowMillis - stay.workedAtMillis < LINGER_MILLIS);
+        boolean hasWorkedLately = stay.hasWorked && nowMillis - stay.workedAtMillis < LINGER_MILLIS;
+        return !isInformed || stay.activity != Activity.DISCONNECTED && hasWorkedLately;
     }
 
-    private static Action act(Stay stay, boolean lingers, long nowMillis) {
-        if (!stay.isWanted && stay.activity == Activity.DISCONNECTED) {
+    /** A worker that would not be called back reconnects without a call. */
+    private Action act(Stay stay, boolean lingers, long nowMillis) {
+        boolean reconnects = stay.isWanted || !isInformed && (lingers || stay.isPermanent);
+        if (!reconnects && stay.activity == Activity.DISCONNECTED) {
             return Action.LEAVE;
-        } else if (stay.isWanted || stay.isPermanent || lingers || stay.activity == Activity.BLOCKED) {
+        } else if (reconnects || stay.isPermanent || lingers || stay.activity == Activity.BLOCKED) {
             stay.askedAtMillis = nowMillis;
-            return stay.isWanted ? Action.SERVE : Action.LINGER;
+            return reconnects ? Action.SERVE : Action.LINGER;
         }
         long lastMillis = stay.hasWorked ? Math.max(stay.askedAtMillis, stay.workedAtMillis) : stay.askedAtMillis;
         return nowMillis - lastMillis < DRAIN_MILLIS ? Action.DRAIN : Action.LEAVE;

@@ -52,6 +52,15 @@ class CallMergerTest {
     }
 
     @Test
+    void callOfALostTracker_withoutGossip_holdsWhileTheSpaceIsDown() {
+        List<FoundMember> called = busySpaces(0, 1);
+        merger.update(new Listing(called, true, List.of(), true), 0);
+        merger.update(new Listing(called, false, List.of(), false), 1_000);
+        merger.update(STATUS.withLoad(false, Set.of(called.get(0).info().id())));
+        assertThat(merger.spaces(600_000)).isEqualTo(called);
+    }
+
+    @Test
     void callsOfALostTracker_holdWhileTheyLeadToTasks_andGossipAddsToThemAfterAWhile() {
         List<FoundMember> called = busySpaces(0, 4);
         merger.update(new Listing(called, true, List.of(), true), 0);

@@ -82,9 +82,10 @@ class SpaceSelectorTest {
     }
 
     @Test
-    void worker_withoutTrackerOrGossip_keepsItsSpaces() {
+    void worker_withoutTrackerOrGossip_keepsItsSpacesEvenIfTheyRestart() {
         selector.want(new WantedSpaces(List.of(), false), now);
-        assertThat(after(HOUR, Activity.IDLE)).isEqualTo(Action.LINGER);
+        assertThat(after(HOUR, Activity.IDLE)).isEqualTo(Action.SERVE);
+        assertThat(after(HOUR, Activity.DISCONNECTED)).isEqualTo(Action.SERVE);
     }
 
     @Test

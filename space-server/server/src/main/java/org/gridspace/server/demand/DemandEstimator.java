@@ -89,7 +89,10 @@ final class DemandEstimator {
         }
     }
 
-    /** Only the job's status tells how many tasks the master keeps. An assigned task has its worker already. */
+    /**
+     * Only the job's status tells how many tasks the master keeps. An assigned task waits until it is leased, because the
+     * master moves it if another worker is idle.
+     */
     private static SlotCount ofAssignedTasks(JobCensus.Job job, WorkerNeeds needs) {
         long sampled = (long) job.queued().size() + job.leased().size();
         long assigned = sampled - countSubtasks(job.queued()) - countSubtasks(job.leased());
@@ -98,7 +101,9 @@ final class DemandEstimator {
         long unseen = status == null ? needs.quorum() : unfinished(status) * needs.quorum() - assigned;
         long kept = unseen <= 0 ? 0 : Math.max(1, unseen - more); // the entries beyond the samples may be subtasks
         long each = needs.slotsPerTask();
-        return new SlotCount(Math.max(1, sampled + more + kept) * each, (kept + waitingSubtasks(job)) * each);
+        long unleased = job.queued().size() - countSubtasks(job.queued()) + (long) job.moreQueued();
+        long waiting = kept + unleased + waitingSubtasks(job);
+        return new SlotCount(Math.max(1, sampled + more + kept) * each, waiting * each);
     }
 
     private static long unfinished(Row status) {

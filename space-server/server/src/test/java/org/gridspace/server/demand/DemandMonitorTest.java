@@ -214,7 +214,7 @@ class DemandMonitorTest {
     }
 
     @Test
-    void jobWithOffers_ofThePreviousRelease_waitsUntilItsTasksAreAssigned() throws Exception {
+    void jobWithOffers_ofThePreviousRelease_waitsUntilItsTasksAreLeased() throws Exception {
         AnnouncementEntry announcement = AnnouncementEntry.template(job);
         announcement.ask(new JobNeeds(Set.of("gpu"), 0, 1, 1));
         StatusEntry status = StatusEntry.template(job);
@@ -226,8 +226,12 @@ class DemandMonitorTest {
         awaitWants("1:1:" + needs);
 
         write(GrantedTaskEntry.of(TaskEntry.template(job, 0), 2_017, "worker"));
-
+        Held<GrantedTaskEntry> held =
+                client.takeHeld(new GrantedTaskEntry(), 0, LONG).future().get().orElseThrow();
         awaitWants("1:0:" + needs);
+
+        held.release().get();
+        awaitWants("1:1:" + needs);
     }
 
     @Test
