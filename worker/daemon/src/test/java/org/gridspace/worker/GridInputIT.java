@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.zip.CRC32;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -88,6 +89,18 @@ class GridInputIT {
         try (GridExecutor pool = grid.executor("captured")) {
             Future<String> last = pool.submit(() -> heights[heights.length - 1] + names.get(names.size() - 1));
             assertThat(get(last)).isEqualTo(heights[heights.length - 1] + "name 49999");
+        }
+    }
+
+    /** The default policy allows less than 48 MiB of direct memory. */
+    @Test
+    void submit_byteArrayLargerThanTheDirectMemory_isInTheTask() throws Exception {
+        byte[] bytes = new byte[48 << 20];
+        bytes[bytes.length - 1] = 7;
+        try (GridExecutor pool = grid.executor("arrays")) {
+            Supplier<byte[]> broadcast = pool.broadcast(bytes);
+            assertThat(get(pool.submit(() -> broadcast.get()[(48 << 20) - 1]))).isEqualTo((byte) 7);
+            assertThat(get(pool.submit(() -> bytes[bytes.length - 1]))).isEqualTo((byte) 7);
         }
     }
 

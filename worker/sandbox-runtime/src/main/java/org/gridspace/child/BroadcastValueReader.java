@@ -2,7 +2,6 @@ package org.gridspace.child;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.security.AccessController;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
@@ -10,6 +9,7 @@ import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.task.JobSpace;
 import org.gridspace.travel.value.PerProcessValueCache;
+import org.gridspace.travel.value.ValueFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +43,7 @@ final class BroadcastValueReader implements PerProcessValueCache.Reader {
 
         @Override
         public @Nullable Object run() throws IOException, ClassNotFoundException {
-            try (InputStream in = Files.newInputStream(JobSpace.current().input(input))) {
+            try (InputStream in = ValueFiles.open(JobSpace.current().input(input))) {
                 return ObjectGraph.read(in, loader, ReadHooks.TRUSTING);
             }
         }

@@ -9,7 +9,6 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +31,7 @@ import org.gridspace.travel.batch.MapBatch;
 import org.gridspace.travel.value.AttachedState;
 import org.gridspace.travel.value.LargeValueCopyCache;
 import org.gridspace.travel.value.StoredPart;
+import org.gridspace.travel.value.ValueFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -233,7 +233,7 @@ final class ProgramStateRestorer {
     private Object[] body(TaskEnvelope parts, int number) throws IOException, ClassNotFoundException {
         if (parts.isBodyInBlob()) {
             try (InputStream in =
-                    Files.newInputStream(JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8)))) {
+                    ValueFiles.open(JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8)))) {
                 return (Object[]) read(in, number);
             }
         }

@@ -54,7 +54,7 @@ public final class LargeValueCopy {
             throws IOException, ClassNotFoundException {
         var hooks = new Reseeding(task, first);
         bytes = Files.size(file);
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
+        try (InputStream in = new BufferedInputStream(ValueFiles.open(file), BUFFER_BYTES)) {
             objects = ObjectGraph.readAll(in, bytes, loader, hooks);
         }
         snapshot = GraphSnapshot.of(objects.get(objects.size() - 1), scope);
