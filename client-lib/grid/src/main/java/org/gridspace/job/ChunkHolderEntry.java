@@ -15,7 +15,7 @@ public final class ChunkHolderEntry implements Entry {
     public static final long LEASE_MILLIS = 90_000;
 
     /** The maximum number of entries that a worker reads with one request. */
-    public static final int MAX_SAMPLE = 16;
+    public static final int MAX_SAMPLE = 20;
 
     /** The number of values of {@link #position}, which start at 0. */
     public static final int POSITIONS = 1 << 30;

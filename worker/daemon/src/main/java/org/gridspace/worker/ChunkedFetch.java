@@ -159,7 +159,7 @@ final class ChunkedFetch {
         try {
             network.download(new BlobFileList(store, wanted, Set.copyOf(missing.values()), requireWanted));
         } catch (IOException e) {
-            if (inputs.size() == 1 || !BlobDownload.isAnswerOfHosts(e)) {
+            if (wanted.size() == 1 || !BlobDownload.isAnswerOfHosts(e)) {
                 throw e;
             }
             for (Map.Entry<CachedInput, BlobFile> each : missing.entrySet()) {

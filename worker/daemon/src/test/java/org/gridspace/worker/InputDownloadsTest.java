@@ -319,6 +319,19 @@ class InputDownloadsTest {
     }
 
     @Test
+    void borrow_listWithACachedBlobThatTheHostsHaveDropped_fetchesTheRest() throws Exception {
+        InputDownloads worker = worker(disk);
+        StoredInput cached = file("own.jar", random(2, 2 * CHUNK));
+        get(worker, cached);
+        client.pieces().drop(cached.blob());
+
+        List<Loan> loans = worker.borrow(List.of(cached, file("library.jar", content)), job, client);
+
+        assertThat(loans.get(0).path().get()).hasSize(2 * CHUNK);
+        assertThat(loans.get(1).path().get()).hasSize(SIZE);
+    }
+
+    @Test
     void borrow_listOfWhichMostIsCached_fetchesOnlyTheRest() throws Exception {
         InputDownloads worker = worker(disk);
         StoredInput library = file("library.jar", content);

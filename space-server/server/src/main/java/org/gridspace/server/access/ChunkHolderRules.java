@@ -15,14 +15,17 @@ import org.gridspace.wire.Request;
  * holders. Confined to the space's thread.
  */
 final class ChunkHolderRules {
-    /** The number of entries of a member without {@link Right#WRITE} for one list of blobs. */
-    static final int MAX_PER_CONTENT = ChunkHolderEntry.MAX_SAMPLE / 2;
+    /**
+     * The number of entries of a member without {@link Right#WRITE} for one list of blobs. A replaced entry counts until
+     * its lease would have ended, so each worker needs two.
+     */
+    static final int MAX_PER_CONTENT = ChunkHolderEntry.MAX_SAMPLE * 4 / 5;
 
     /** The total number of entries of a member without {@link Right#WRITE}. */
     static final int MAX_PER_MEMBER = 1_024;
 
     /** The factor by which the limits of other members are higher, because such a member may have many workers. */
-    private static final int WRITER_FACTOR = 16;
+    private static final int WRITER_FACTOR = 256;
 
     private static final int MAX_BYTES = 256;
 

@@ -66,6 +66,15 @@ class ChunkHolderRightsTest extends JobScenario {
     }
 
     @Test
+    void write_thousandWorkersOfOneMemberAndTheirRenewals_fit() throws Exception {
+        RawSession worker = open(Role.WORKER);
+        submitAndLease(worker, task(job, 0));
+        for (int i = 0; i < 2 * 1_000; i++) {
+            assertAccepted(worker.write(holder(job, "worker"), LEASE));
+        }
+    }
+
+    @Test
     void lender_cannotFillASample_orRemoveOtherHolders() throws Exception {
         RawSession worker = open(Role.WORKER);
         submitAndLease(worker, task(job, 0));

@@ -41,7 +41,10 @@ final class Advertisement {
         return directory.isClosed();
     }
 
-    /** Writes an entry with a new ticket. The future completes when the space has accepted or refused the entry. */
+    /**
+     * Writes an entry with a new ticket. The future completes when the space has accepted or refused the entry. The
+     * previous entry stays if the new one is refused.
+     */
     synchronized CompletableFuture<?> renew() {
         UUID ticket = server.issueTicket(chunks);
         tickets.add(0, ticket);
@@ -52,10 +55,16 @@ final class Advertisement {
             server.cancel(tickets.remove(VALID_TICKETS + 1));
         }
         CompletableFuture<SpaceLease> written = directory.add(address, ticket);
-        removeEntries();
+        entries.removeIf(CompletableFuture::isCompletedExceptionally);
+        if (entries.size() > 1) {
+            entries.remove(0); // its successor removes it
+        }
+        List<CompletableFuture<SpaceLease>> replaced = List.copyOf(entries);
         entries.add(written);
         return written.handle((lease, failure) -> {
-            if (failure != null) {
+            if (failure == null) {
+                replaced.forEach(this::remove);
+            } else {
                 LOG.log(Level.DEBUG, "Cannot offer chunks to other workers; trying again in a minute: " + failure);
             }
             return failure == null;
@@ -66,19 +75,17 @@ final class Advertisement {
     synchronized void withdraw() {
         tickets.forEach(server::cancel);
         tickets.clear();
-        removeEntries();
+        entries.forEach(this::remove);
+        entries.clear();
     }
 
     /** An entry that cannot be removed expires. */
     @SuppressWarnings("FutureReturnValueIgnored")
-    private void removeEntries() {
-        for (CompletableFuture<SpaceLease> entry : entries) {
-            entry.thenAccept(lease -> {
-                if (!directory.isClosed()) { // the lease would open a new connection
-                    lease.cancelAsync();
-                }
-            });
-        }
-        entries.clear();
+    private void remove(CompletableFuture<SpaceLease> entry) {
+        entry.thenAccept(lease -> {
+            if (!directory.isClosed()) { // the lease would open a new connection
+                lease.cancelAsync();
+            }
+        });
     }
 }

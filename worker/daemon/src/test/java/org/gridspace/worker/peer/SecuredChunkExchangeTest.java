@@ -83,6 +83,25 @@ class SecuredChunkExchangeTest extends SwarmScenario {
     }
 
     @Test
+    void renew_refusedAtALendersLimit_keepsThePreviousEntry() throws Exception {
+        Identity lender = lender("busy");
+        var directory = new HolderDirectory(withTask(lender).client, job, ChunkList.contentName(data.blobs()));
+        PeerServer server = closing(new PeerServer(lender, PeerSettings.DEFAULT));
+        var chunks = new ChunkList(master.pieces(), data.blobs(), data.storage().filled());
+        var advertisement = new Advertisement(server, server.listenOn(LOOPBACK), directory, chunks);
+
+        int accepted = 0;
+        while (Boolean.TRUE.equals(advertisement.renew().join())) {
+            accepted++;
+        }
+
+        assertThat(accepted).as("two entries for each of eight workers").isEqualTo(16);
+        assertThat(directory.sample().join()).hasSize(1);
+        advertisement.withdraw();
+        assertThat(directory.sample().join()).isEmpty();
+    }
+
+    @Test
     void download_entryNamesTheAddressOfAnotherMember_doesNotUseIt() throws Exception {
         Worker honest = withTask(lender("honest"));
         honest.download(data);
