@@ -73,16 +73,18 @@ final class Scenarios {
         return figures;
     }
 
-    /** Runs a first job, so that the measured ones do not wait for classes to load. */
-    private void warmUp() throws IOException, InterruptedException {
-        grid.connectOwners(1);
+    /** Runs a first job of some owners, so that the measured ones neither load classes nor upload the class path. */
+    private void warmUp(int owners) throws IOException, InterruptedException {
+        grid.connectOwners(owners);
         grid.setTaskMillis(0);
-        ask(grid.master(), "run " + owner(0) + " 1");
+        for (int i = 0; i < owners; i++) {
+            ask(grid.master(), "run " + owner(i) + " 1");
+        }
     }
 
     /** Each job is the first in its space. Reports the median time, and the most workers that connected to one space. */
     private Map<MeasuredQuantity, Double> oneTask() throws IOException, InterruptedException {
-        warmUp();
+        warmUp(1);
         grid.connectOwners(1 + ONE_TASK_JOBS);
         long[] millis = new long[ONE_TASK_JOBS];
         var window = new UsageWindow(grid);
@@ -107,7 +109,7 @@ final class Scenarios {
     }
 
     private Map<MeasuredQuantity, Double> largeJob() throws IOException, InterruptedException {
-        warmUp();
+        warmUp(1);
         grid.setTaskMillis(TASK_MILLIS);
         int tasks = tasksPerSlot * slots;
         long requests = grid.requests();
@@ -134,8 +136,7 @@ final class Scenarios {
 
     /** Each owner submits three times as many tasks as its share can run until the window ends. */
     private Map<MeasuredQuantity, Double> tenOwners() throws IOException, InterruptedException {
-        warmUp();
-        grid.connectOwners(OWNERS);
+        warmUp(OWNERS);
         grid.setTaskMillis(TASK_MILLIS);
         long tasks = 3 * slots * TimeUnit.SECONDS.toMillis(settleSeconds + windowSeconds) / TASK_MILLIS / OWNERS;
         for (int i = 0; i < OWNERS; i++) {
