@@ -3,8 +3,13 @@ package org.gridspace.benchmarks.scale;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.process.TemporaryFolder;
 import org.gridspace.benchmarks.report.BenchmarkResults;
@@ -43,10 +48,12 @@ public final class ScaleBenchmark {
             progress.accept("scale: starting " + size + " nodes");
             var grid = new SimulatedGrid(size, folder.path(), addresses, processes);
             grid.startNodes();
+            progress.accept("scale: the tracker lists all " + size + " nodes");
             var scenarios = new Scenarios(grid, options.isQuick());
             for (ScaleRow row : rows) {
-                progress.accept(row.work(size));
-                results.add(row.work(size), PeerName.GRIDSPACE, scenarios.measure(row));
+                Map<MeasuredQuantity, Double> figures = scenarios.measure(row);
+                results.add(row.work(size), PeerName.GRIDSPACE, figures);
+                progress.accept(row.work(size) + ": " + describe(figures));
                 left.remove();
             }
         } catch (IOException e) {
@@ -54,5 +61,12 @@ public final class ScaleBenchmark {
                     processes.shortage().map(what -> "stopped, because " + what).orElse(String.valueOf(e.getMessage()));
             left.forEach(row -> results.unavailable(row.work(size), PeerName.GRIDSPACE, reason));
         }
+    }
+
+    private static String describe(Map<MeasuredQuantity, Double> figures) {
+        return new TreeMap<>(figures)
+                .entrySet().stream()
+                        .map(each -> String.format(Locale.ROOT, "%.1f %s", each.getValue(), each.getKey().text()))
+                        .collect(Collectors.joining(", "));
     }
 }
