@@ -15,10 +15,10 @@ import java.util.Optional;
  * @param maxFiles the limit on the open files of one process
  */
 public record MachineCapacity(long threads, long maxThreads, long freeBytes, long maxFiles) {
-    private static final int THREADS_PER_NODE = 22;
-    private static final int FILES_PER_NODE = 24;
+    private static final int THREADS_PER_NODE = 20;
+    private static final int FILES_PER_NODE = 30;
     private static final int TRACKER_FILES_PER_NODE = 4;
-    private static final long BYTES_PER_NODE = 8 << 20;
+    private static final long BYTES_PER_NODE = 12 << 20;
     private static final long BASE_BYTES = 1L << 30;
     private static final long RESERVED_BYTES = 256 << 20;
     private static final double PLANNED_SHARE = 0.75;

@@ -37,6 +37,7 @@ public final class ScaleBenchmark {
                 }
             }
         }
+        results.addNote("a task takes " + options.taskMillis() + " ms, and a node has " + SimulatedGrid.SLOTS + " slots");
         return results;
     }
 
@@ -49,7 +50,7 @@ public final class ScaleBenchmark {
             var grid = new SimulatedGrid(size, folder.path(), addresses, processes);
             grid.startNodes();
             progress.accept("scale: the tracker lists all " + size + " nodes");
-            var scenarios = new Scenarios(grid, options.isQuick());
+            var scenarios = new Scenarios(grid, options);
             for (ScaleRow row : rows) {
                 Map<MeasuredQuantity, Double> figures = scenarios.measure(row);
                 results.add(row.work(size), PeerName.GRIDSPACE, figures);

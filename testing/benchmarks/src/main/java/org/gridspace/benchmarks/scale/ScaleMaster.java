@@ -23,7 +23,7 @@ import org.gridspace.grid.GridExecutor;
  *   <li>{@code connect OWNER TRACKER} connects to the owner's space.
  *   <li>{@code run OWNER TASKS} runs a job, and returns the time at which its last result arrived.
  *   <li>{@code begin OWNER TASKS} starts a job without waiting for it.
- *   <li>{@code cancel} ends the jobs that have begun.
+ *   <li>{@code cancel} starts to end the jobs that have begun.
  * </ul>
  */
 public final class ScaleMaster {
@@ -58,7 +58,7 @@ public final class ScaleMaster {
                 submitters.submit(() -> submit(job, Integer.parseInt(arguments.get(1))));
             }
             case "cancel" -> {
-                begun.forEach(GridExecutor::shutdownNow);
+                begun.forEach(job -> submitters.execute(job::shutdownNow));
                 begun.clear();
             }
             default -> throw new IllegalArgumentException("unknown command");

@@ -19,8 +19,21 @@ public record ScaleOptions(List<Integer> sizes, boolean isQuick, Class<?> nodeMa
     /** The options for a run without scale rows. */
     public static final ScaleOptions NONE = new ScaleOptions(List.of(), true, Void.class);
 
+    private static final long MIN_TASK_MILLIS = 2_000;
+    private static final long MAX_TASK_MILLIS = 20_000;
+    private static final int TASKS_PER_SECOND = 50;
+
     /** Sorts the sizes. */
     public ScaleOptions {
         sizes = sizes.stream().distinct().sorted().toList();
+    }
+
+    /**
+     * Returns the duration of a task. It is the same for all sizes, and long enough for two cores to carry the requests of
+     * the largest grid.
+     */
+    long taskMillis() {
+        long slots = (long) SimulatedGrid.SLOTS * sizes.get(sizes.size() - 1);
+        return Math.max(MIN_TASK_MILLIS, Math.min(MAX_TASK_MILLIS, 1_000 * slots / TASKS_PER_SECOND));
     }
 }

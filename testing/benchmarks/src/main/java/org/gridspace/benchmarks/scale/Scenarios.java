@@ -22,8 +22,12 @@ import org.gridspace.benchmarks.scale.UsageWindow.Usage;
 
 /** Measures the {@link ScaleRow}s on a running grid. Confined to one thread. */
 final class Scenarios {
-    private static final long TASK_MILLIS = 2_000;
     private static final int ONE_TASK_JOBS = 3;
+    private static final int MIN_TASKS_PER_SLOT = 3;
+
+    /** The rate at which two cores can connect nodes to the spaces of several owners. */
+    private static final int JOINING_NODES_PER_SECOND = 8;
+
     private static final double FILLED_SHARE = 0.9;
 
     /** Long enough for the members to turn to gossip. */
@@ -33,14 +37,17 @@ final class Scenarios {
     private final int slots;
     private final long settleSeconds;
     private final long windowSeconds;
+    private final long taskMillis;
     private final int tasksPerSlot;
 
-    Scenarios(SimulatedGrid grid, boolean isQuick) {
+    Scenarios(SimulatedGrid grid, ScaleOptions options) {
         this.grid = grid;
+        boolean isQuick = options.isQuick();
+        taskMillis = options.taskMillis();
         slots = grid.size() * SimulatedGrid.SLOTS;
         settleSeconds = isQuick ? 5 : 20;
         windowSeconds = isQuick ? 20 : 40;
-        tasksPerSlot = isQuick ? 4 : 10;
+        tasksPerSlot = (int) Math.max(MIN_TASKS_PER_SLOT, (isQuick ? 8_000 : 24_000) / taskMillis);
     }
 
     Map<MeasuredQuantity, Double> measure(ScaleRow row) throws IOException, InterruptedException {
@@ -110,7 +117,7 @@ final class Scenarios {
 
     private Map<MeasuredQuantity, Double> largeJob() throws IOException, InterruptedException {
         warmUp(1);
-        grid.setTaskMillis(TASK_MILLIS);
+        grid.setTaskMillis(taskMillis);
         int tasks = tasksPerSlot * slots;
         long requests = grid.requests();
         var window = new UsageWindow(grid);
@@ -137,12 +144,13 @@ final class Scenarios {
     /** Each owner submits three times as many tasks as its share can run until the window ends. */
     private Map<MeasuredQuantity, Double> tenOwners() throws IOException, InterruptedException {
         warmUp(OWNERS);
-        grid.setTaskMillis(TASK_MILLIS);
-        long tasks = 3 * slots * TimeUnit.SECONDS.toMillis(settleSeconds + windowSeconds) / TASK_MILLIS / OWNERS;
+        grid.setTaskMillis(taskMillis);
+        long joinSeconds = settleSeconds + grid.size() / JOINING_NODES_PER_SECOND;
+        long tasks = 3 * slots * TimeUnit.SECONDS.toMillis(joinSeconds + windowSeconds) / taskMillis / OWNERS;
         for (int i = 0; i < OWNERS; i++) {
             ask(grid.master(), "begin " + owner(i) + " " + tasks);
         }
-        TimeUnit.SECONDS.sleep(settleSeconds);
+        TimeUnit.SECONDS.sleep(joinSeconds);
         long requests = grid.requests();
         var window = new UsageWindow(grid);
         long fromMillis = System.currentTimeMillis();
@@ -152,6 +160,7 @@ final class Scenarios {
         requests = grid.requests() - requests;
         List<TaskRun> runs = grid.runs();
         ask(grid.master(), "cancel");
+        TimeUnit.SECONDS.sleep(settleSeconds);
 
         LongSummaryStatistics shares = IntStream.range(0, OWNERS)
                 .mapToLong(i -> runs.stream()
@@ -160,7 +169,7 @@ final class Scenarios {
                         .sum())
                 .summaryStatistics();
         double mean = shares.getAverage();
-        double done = (double) shares.getSum() / TASK_MILLIS;
+        double done = (double) shares.getSum() / taskMillis;
         Map<MeasuredQuantity, Double> figures = perNode(usage);
         figures.put(MeasuredQuantity.TASK_REQUESTS, requests / done);
         figures.put(MeasuredQuantity.TASK_BYTES, usage.bytes() / done);
