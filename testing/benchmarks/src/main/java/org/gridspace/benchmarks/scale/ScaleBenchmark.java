@@ -37,7 +37,8 @@ public final class ScaleBenchmark {
                 }
             }
         }
-        results.addNote("a task takes " + options.taskMillis() + " ms, and a node has " + SimulatedGrid.SLOTS + " slots");
+        results.addNote(
+                "a task takes " + options.taskMillis() + " ms, and a node has " + SimulatedGrid.SLOTS + " slots");
         return results;
     }
 
@@ -67,7 +68,11 @@ public final class ScaleBenchmark {
     private static String describe(Map<MeasuredQuantity, Double> figures) {
         return new TreeMap<>(figures)
                 .entrySet().stream()
-                        .map(each -> String.format(Locale.ROOT, "%.1f %s", each.getValue(), each.getKey().text()))
+                        .map(each -> String.format(
+                                Locale.ROOT,
+                                "%.1f %s",
+                                each.getValue(),
+                                each.getKey().text()))
                         .collect(Collectors.joining(", "));
     }
 }

@@ -23,7 +23,6 @@ import org.gridspace.grid.GridExecutor;
  *   <li>{@code connect OWNER TRACKER} connects to the owner's space.
  *   <li>{@code run OWNER TASKS} runs a job, and returns the time at which its last result arrived.
  *   <li>{@code begin OWNER TASKS} starts a job without waiting for it.
- *   <li>{@code cancel} starts to end the jobs that have begun.
  * </ul>
  */
 public final class ScaleMaster {
@@ -34,7 +33,6 @@ public final class ScaleMaster {
 
     private final Path folder;
     private final Map<String, Grid> grids = new HashMap<>();
-    private final List<GridExecutor> begun = new ArrayList<>();
     private final ExecutorService submitters = Executors.newCachedThreadPool();
 
     private ScaleMaster(Path folder) {
@@ -54,12 +52,7 @@ public final class ScaleMaster {
             }
             case "begin" -> {
                 GridExecutor job = newJob(arguments.get(0));
-                begun.add(job);
                 submitters.submit(() -> submit(job, Integer.parseInt(arguments.get(1))));
-            }
-            case "cancel" -> {
-                begun.forEach(job -> submitters.execute(job::shutdownNow));
-                begun.clear();
             }
             default -> throw new IllegalArgumentException("unknown command");
         }

@@ -27,15 +27,15 @@ public enum ScaleRow {
             MeasuredQuantity.NODE_CONNECTIONS,
             MeasuredQuantity.NODE_THREADS,
             MeasuredQuantity.TASK_REQUESTS),
-    /** Ten owners compete for the slots, each from a space of its own. */
+    /** The tracker is killed and started again. */
+    RESTART("scale-restart", "a tracker restart: the time until all are back, and new connections"),
+    /** Ten owners compete for the slots, each from a space of its own. Their jobs never end, so this row is last. */
     TEN_OWNERS(
             "scale-owners",
             "the shares of ten owners who compete for all slots",
             MeasuredQuantity.NODE_CONNECTIONS,
             MeasuredQuantity.NODE_THREADS,
-            MeasuredQuantity.TASK_REQUESTS),
-    /** The tracker is killed and started again. */
-    RESTART("scale-restart", "a tracker restart: the time until all are back, and new connections");
+            MeasuredQuantity.TASK_REQUESTS);
 
     /** The name that selects all scale rows. */
     public static final String ALL = "scale";

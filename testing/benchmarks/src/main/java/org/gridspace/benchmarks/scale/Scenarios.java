@@ -159,8 +159,6 @@ final class Scenarios {
         Usage usage = window.end();
         requests = grid.requests() - requests;
         List<TaskRun> runs = grid.runs();
-        ask(grid.master(), "cancel");
-        TimeUnit.SECONDS.sleep(settleSeconds);
 
         LongSummaryStatistics shares = IntStream.range(0, OWNERS)
                 .mapToLong(i -> runs.stream()
