@@ -77,7 +77,8 @@ final class CommandReference {
                 # Node settings
 
                 This page lists every setting of a node. In the settings file, write one `NAME = VALUE` per line. On the
-                command line, write `gridspace node --NAME VALUE`; the command line takes precedence over the file.
+                command line, write `gridspace node --NAME VALUE`, with `true` or `false` for `yes` or `no`. The command
+                line takes precedence over the file.
                 [Run a node](../operations/node.md) says where the file is and when changes take effect.
                 [Command-line conventions](command-line.md#durations-and-sizes) describes durations and sizes.
 

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -303,11 +302,6 @@ public final class GridDiscovery implements AutoCloseable {
     /** Returns the authentication failure between this process and a tracker, if there is one. */
     Optional<IOException> refusal() {
         return search.refusal();
-    }
-
-    /** Makes a remote call. Returns an empty optional if the call fails or times out. */
-    <T> Optional<T> call(Callable<T> task) {
-        return search.call(task);
     }
 
     @Override
