@@ -5,7 +5,7 @@ import java.rmi.RemoteException;
 import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.session.Session;
-import org.gridspace.code.SharedValueCodec;
+import org.gridspace.code.SharedValues;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.failure.LeaseExpired;
 import org.gridspace.keys.Identity;
@@ -37,7 +37,7 @@ public final class HeapCalls implements HeapPort {
     private static final String NO_EFFECT_SUFFIX = "; nothing happened";
 
     private final Source source;
-    private final SharedValueCodec values;
+    private final SharedValues values;
     private volatile boolean closed;
     private volatile Object present = this;
 
@@ -53,13 +53,13 @@ public final class HeapCalls implements HeapPort {
         HeapRequest create(long sequence, int version);
     }
 
-    HeapCalls(Source source, SharedValueCodec values) {
+    HeapCalls(Source source, SharedValues values) {
         this.source = source;
         this.values = values;
     }
 
     /** Returns access to the heaps of the space that {@code client} is connected to. */
-    public static HeapCalls of(SpaceClient client, SharedValueCodec values) {
+    public static HeapCalls of(SpaceClient client, SharedValues values) {
         SpaceAddress address = client.address();
         Identity identity = client.identity();
         return new HeapCalls(() -> BlockingCalls.shared(address, identity), values);
@@ -70,7 +70,7 @@ public final class HeapCalls implements HeapPort {
      *
      * @param values serializes and deserializes field values
      */
-    public static HeapCalls of(RemoteSpace space, SharedValueCodec values) {
+    public static HeapCalls of(RemoteSpace space, SharedValues values) {
         SpaceAddress address = space.address();
         Identity identity = space.identity();
         return new HeapCalls(() -> BlockingCalls.shared(address, identity), values);
@@ -95,12 +95,12 @@ public final class HeapCalls implements HeapPort {
      * Like {@link #named(RemoteSpace, Class)}, for a shared object of the given type.
      *
      * @param type the class of the shared object, which may come from the program, a library or the JDK
-     * @param ownerKey see {@link SharedValueCodec#named}
+     * @param ownerKey see {@link SharedValues#named}
      */
     public static HeapCalls named(
             RemoteSpace space, Class<?> program, Class<?> type, Supplier<@Nullable TaskDataKey> ownerKey) {
         ClassLoader loader = loader(program, type);
-        return of(space, SharedValueCodec.named(trusted(loader, program, type), loader, ownerKey));
+        return of(space, SharedValues.named(trusted(loader, program, type), loader, ownerKey));
     }
 
     /**
@@ -110,7 +110,7 @@ public final class HeapCalls implements HeapPort {
     public static HeapCalls plain(
             RemoteSpace space, Class<?> program, Class<?> type, Supplier<@Nullable TaskDataKey> ownerKey) {
         ClassLoader loader = loader(program, type);
-        return of(space, SharedValueCodec.plain(trusted(loader, program, type), loader, ownerKey));
+        return of(space, SharedValues.plain(trusted(loader, program, type), loader, ownerKey));
     }
 
     /** Like {@link #plain(RemoteSpace, Class, Class, Supplier)}, without a key. */

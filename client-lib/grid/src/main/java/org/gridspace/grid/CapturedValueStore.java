@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.gridspace.code.BlobStore;
 import org.gridspace.code.CountedBlob;
 import org.gridspace.code.LargeValueRegistry;
-import org.gridspace.code.SharedValueCodec;
+import org.gridspace.code.SharedValues;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class CapturedValueStore implements BlobStore {
     private final JobInputStore inputs;
     private final LargeValueRegistry large;
-    private final @Nullable SharedValueCodec shared;
+    private final @Nullable SharedValues shared;
     private final List<CountedBlob> storedValues = new ArrayList<>(); // guarded by this
 
     /**
@@ -24,14 +24,14 @@ final class CapturedValueStore implements BlobStore {
      *
      * @param shared the values that the job's tasks share, or null if there are none
      */
-    CapturedValueStore(JobInputStore inputs, LargeValueRegistry large, @Nullable SharedValueCodec shared) {
+    CapturedValueStore(JobInputStore inputs, LargeValueRegistry large, @Nullable SharedValues shared) {
         this.large = large;
         this.inputs = inputs;
         this.shared = shared;
     }
 
     @Override
-    public @Nullable SharedValueCodec shared() {
+    public @Nullable SharedValues shared() {
         return shared;
     }
 

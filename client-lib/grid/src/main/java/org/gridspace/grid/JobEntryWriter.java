@@ -11,7 +11,7 @@ import org.gridspace.code.CodeJar;
 import org.gridspace.code.JobFiles;
 import org.gridspace.code.LargeValueRegistry;
 import org.gridspace.code.PackedTask;
-import org.gridspace.code.SharedValueCodec;
+import org.gridspace.code.SharedValues;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.ControlEntry;
@@ -174,7 +174,7 @@ final class JobEntryWriter {
     }
 
     /** Creates a store for the large values that one task has captured. */
-    CapturedValueStore captured(@Nullable SharedValueCodec shared) {
+    CapturedValueStore captured(@Nullable SharedValues shared) {
         return new CapturedValueStore(inputs, large, shared);
     }
 

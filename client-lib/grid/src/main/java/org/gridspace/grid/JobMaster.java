@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.code.PackedTask;
-import org.gridspace.code.SharedValueCodec;
+import org.gridspace.code.SharedValues;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
@@ -386,10 +386,10 @@ final class JobMaster {
         return lifecycle.awaitTermination(timeout, unit);
     }
 
-    private SharedValueCodec sharedValues(ResultAllowList allowed) {
+    private SharedValues sharedValues(ResultAllowList allowed) {
         JobKey key = trusted.key();
         return session.shippingMode() == ProgramTravel.NEAR
-                ? SharedValueCodec.ofJobInProcess(allowed)
-                : SharedValueCodec.ofJob(allowed, key == null ? null : new TaskDataKey(key.taskDataKey()));
+                ? SharedValues.ofJobInProcess(allowed)
+                : SharedValues.ofJob(allowed, key == null ? null : new TaskDataKey(key.taskDataKey()));
     }
 }

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import org.gridspace.client.HeapCalls;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.code.PackedTask;
-import org.gridspace.code.SharedValueCodec;
+import org.gridspace.code.SharedValues;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.SharedHeap;
@@ -22,9 +22,9 @@ final class JobSharedHeap {
 
     private final UUID job;
     private final long leaseMillis;
-    private final Function<TaskFuture<?>, SharedValueCodec> codecs;
+    private final Function<TaskFuture<?>, SharedValues> codecs;
     private SpaceClient client; // guarded by this, as are the fields below
-    private @Nullable SharedValueCodec values;
+    private @Nullable SharedValues values;
     private @Nullable SharedHeap heap;
     private boolean closed;
     private long caughtUpNanos = System.nanoTime();
@@ -32,7 +32,7 @@ final class JobSharedHeap {
     /** Serializes a task. */
     @FunctionalInterface
     interface TaskPacker {
-        PackedTask pack(@Nullable SharedValueCodec shared);
+        PackedTask pack(@Nullable SharedValues shared);
     }
 
     /**
@@ -40,7 +40,7 @@ final class JobSharedHeap {
      *
      * @param codecs creates the codec for shared values, given the first task that needs it
      */
-    JobSharedHeap(UUID job, SpaceClient client, long leaseMillis, Function<TaskFuture<?>, SharedValueCodec> codecs) {
+    JobSharedHeap(UUID job, SpaceClient client, long leaseMillis, Function<TaskFuture<?>, SharedValues> codecs) {
         this.job = job;
         this.client = client;
         this.leaseMillis = leaseMillis;
@@ -50,7 +50,7 @@ final class JobSharedHeap {
     private synchronized SharedHeap heap(TaskFuture<?> task) {
         SharedHeap its = heap;
         if (its == null) {
-            SharedValueCodec made = codecs.apply(task);
+            SharedValues made = codecs.apply(task);
             its = SharedHeap.open(HeapId.of(job), HeapCalls.of(client, made), client.identity(), leaseMillis);
             values = made;
             heap = its;
@@ -58,7 +58,7 @@ final class JobSharedHeap {
         return its;
     }
 
-    private synchronized @Nullable SharedValueCodec values() {
+    private synchronized @Nullable SharedValues values() {
         return values;
     }
 
@@ -91,7 +91,7 @@ final class JobSharedHeap {
             return packing.pack(null);
         }
         SharedHeap its = heap(task);
-        SharedValueCodec shared = values();
+        SharedValues shared = values();
         return mentions.writing(() -> its.send(() -> packing.pack(shared)));
     }
 

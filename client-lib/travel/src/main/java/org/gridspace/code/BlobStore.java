@@ -29,7 +29,7 @@ public interface BlobStore {
     String store(Content content);
 
     /** Returns the codec for the values that the job's tasks share, or null if they share none. */
-    default @Nullable SharedValueCodec shared() {
+    default @Nullable SharedValues shared() {
         return null;
     }
 

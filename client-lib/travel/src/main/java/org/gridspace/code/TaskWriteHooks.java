@@ -212,7 +212,7 @@ final class TaskWriteHooks implements WriteHooks {
             throw new IllegalArgumentException(withoutSharedObjects + " holds a shared object of class "
                     + object.getClass().getName() + "; let the tasks capture that object directly");
         }
-        SharedValueCodec shared = blobs.shared();
+        SharedValues shared = blobs.shared();
         if (shared != null) {
             shared.warnIfCopied(object);
         }

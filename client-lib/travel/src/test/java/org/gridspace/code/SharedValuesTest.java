@@ -61,8 +61,8 @@ class SharedValuesTest {
             Set.of(),
             SharedValuesTest.class.getClassLoader());
 
-    private final SharedValueCodec values =
-            new SharedValueCodec(Set.of(Part.class.getName()), SharedValuesTest.class.getClassLoader());
+    private final SharedValues values =
+            new SharedValues(Set.of(Part.class.getName()), SharedValuesTest.class.getClassLoader());
 
     @Test
     void value_ofTheJdk_comesBack() {
@@ -89,7 +89,7 @@ class SharedValuesTest {
 
     @Test
     void value_storedByAnEarlierRelease_isFilteredToo() {
-        var strict = new SharedValueCodec(Set.of(), SharedValuesTest.class.getClassLoader());
+        var strict = new SharedValues(Set.of(), SharedValuesTest.class.getClassLoader());
         assertThatThrownBy(() -> strict.read(STORED_WHEEL)).hasMessageContaining(Part.class.getName());
     }
 
@@ -120,12 +120,11 @@ class SharedValuesTest {
 
     @Test
     void value_ofAJob_isReadInFullOnlyWithTheJobsKey() throws Exception {
-        var master = SharedValueCodec.ofJob(NO_PROGRAM, new TaskDataKey(new byte[] {1}));
+        var master = SharedValues.ofJob(NO_PROGRAM, new TaskDataKey(new byte[] {1}));
         Object url = URI.create("file:/marker").toURL();
 
         assertThat(master.read(master.seal(master.write(url)))).hasToString("file:/marker");
-        for (SharedValueCodec other :
-                List.of(values, SharedValueCodec.ofJob(NO_PROGRAM, new TaskDataKey(new byte[] {2})))) {
+        for (SharedValues other : List.of(values, SharedValues.ofJob(NO_PROGRAM, new TaskDataKey(new byte[] {2})))) {
             assertThatThrownBy(() -> master.read(other.seal(other.write(url))))
                     .hasMessageContaining("acceptResults(\"java.net.URL\")");
         }

@@ -35,7 +35,7 @@ class TaskClassWeaverTest {
                 .getMethod("later", int.class)
                 .invoke(null, 5);
         ClassLoader loader = SharingProgram.class.getClassLoader();
-        byte[] shared = new SharedValueCodec(Set.of(), loader).write(later);
+        byte[] shared = new SharedValues(Set.of(), loader).write(later);
         Object there = ObjectGraph.read(shared, loader, ReadHooks.TRUSTING);
         assertThat(((Callable<?>) there).call()).isEqualTo(5);
     }

@@ -154,9 +154,9 @@ class UntrustedReaderGuardsTest {
     void objectThatArrivedWithoutItsHooks_doesNotRunThemInTrustedReaders() throws Exception {
         var key = new TaskDataKey(new byte[] {1});
         Object value = List.of(channel.send(new Model(1, 2)));
-        SharedValueCodec writer = SharedValueCodec.ofJob(channel.allowed(), key);
+        SharedValues writer = SharedValues.ofJob(channel.allowed(), key);
         for (int i = 0; i < 2; i++) {
-            SharedValueCodec reader = SharedValueCodec.ofJob(new UntrustedChannel().allowed(), key);
+            SharedValues reader = SharedValues.ofJob(new UntrustedChannel().allowed(), key);
             value = reader.read(writer.seal(writer.write(value)));
             writer = reader;
 

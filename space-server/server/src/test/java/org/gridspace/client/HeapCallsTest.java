@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.code.SharedValueCodec;
+import org.gridspace.code.SharedValues;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class HeapCallsTest {
     private static final long NODE = -7;
     private static final long ARRAY = 8;
-    private static final SharedValueCodec VALUES = new SharedValueCodec(Set.of(), HeapCallsTest.class.getClassLoader());
+    private static final SharedValues VALUES = new SharedValues(Set.of(), HeapCallsTest.class.getClassLoader());
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HeapId heap = HeapId.of(UUID.randomUUID());

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.session.ClientConfig;
-import org.gridspace.code.SharedValueCodec;
+import org.gridspace.code.SharedValues;
 import org.gridspace.failure.SessionLost;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -72,7 +72,7 @@ class OutageTest {
 
     /** Tries to enter a monitor. Returns its token, or 0 if the monitor was not acquired. */
     private long enter(SpaceClient client, long timeoutMillis) {
-        var calls = new HeapCalls(() -> client, new SharedValueCodec(Set.of(), OutageTest.class.getClassLoader()));
+        var calls = new HeapCalls(() -> client, new SharedValues(Set.of(), OutageTest.class.getClassLoader()));
         var enter = new HeapStep.Enter(1, timeoutMillis);
         return calls.step(new HeapStep(
                         HeapId.of(id), 60_000, 0, List.of(), List.of(), List.of(), List.of(), enter, List.of()))

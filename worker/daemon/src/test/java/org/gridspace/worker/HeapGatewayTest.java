@@ -26,7 +26,7 @@ import org.gridspace.client.Held;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
-import org.gridspace.code.SharedValueCodec;
+import org.gridspace.code.SharedValues;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.server.net.ConnectionLimits;
@@ -82,7 +82,7 @@ class HeapGatewayTest {
                         .withSecret(folder.resolve("local")));
         master = HeapCalls.of(
                 new RemoteSpace(server.address()),
-                new SharedValueCodec(Set.of(), getClass().getClassLoader()));
+                new SharedValues(Set.of(), getClass().getClassLoader()));
     }
 
     @AfterEach

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.gridspace.client.HeapCalls;
-import org.gridspace.code.SharedValueCodec;
+import org.gridspace.code.SharedValues;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.verify.history.HeapStepWait;
 import org.gridspace.verify.history.MonitorOwnership;
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedObjectWorkload {
     private static final HeapId HEAP = HeapId.of(new UUID(1, 1));
-    private static final SharedValueCodec NO_VALUES =
-            new SharedValueCodec(Set.of(), SharedObjectWorkload.class.getClassLoader());
+    private static final SharedValues NO_VALUES =
+            new SharedValues(Set.of(), SharedObjectWorkload.class.getClassLoader());
     private static final HeapStepWait NONE = new HeapStepWait.None();
     private static final int MAX_CELLS = 4;
     private static final long RETRY_MICROS = 100_000;

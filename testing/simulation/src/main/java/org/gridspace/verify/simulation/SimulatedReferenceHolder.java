@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.gridspace.client.HeapCalls;
-import org.gridspace.code.SharedValueCodec;
+import org.gridspace.code.SharedValues;
 import org.gridspace.verify.history.HolderStepKind;
 import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedRequest;
@@ -28,8 +28,8 @@ import org.gridspace.vocabulary.heap.HeapStep;
 final class SimulatedReferenceHolder {
     private static final HeapId HEAP = HeapId.of(new UUID(2, 2));
 
-    private static final SharedValueCodec NO_VALUES =
-            new SharedValueCodec(Set.of(), SimulatedReferenceHolder.class.getClassLoader());
+    private static final SharedValues NO_VALUES =
+            new SharedValues(Set.of(), SimulatedReferenceHolder.class.getClassLoader());
 
     private static final HeapStep.Wait NOTHING = new HeapStep.Nothing();
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * may come from untrusted workers, so they are read with the same class restrictions as task results, unless the job's
  * key authenticates them. Thread-safe.
  */
-public final class SharedValueCodec {
+public final class SharedValues {
     private static final String REMEDY = ". Share its underlying data instead, or make the shared object's field"
             + " transient so that each process has its own value";
 
@@ -58,11 +58,11 @@ public final class SharedValueCodec {
      *     may grow
      * @param loader the loader for those classes
      */
-    public SharedValueCodec(Set<String> ownClasses, ClassLoader loader) {
+    public SharedValues(Set<String> ownClasses, ClassLoader loader) {
         this(ownClasses, loader, Origin.NAMED, () -> null);
     }
 
-    private SharedValueCodec(
+    private SharedValues(
             Set<String> ownClasses, ClassLoader loader, Origin origin, Supplier<@Nullable TaskDataKey> ownerKey) {
         var hooks = new DeserializationHookPolicy(
                 type -> ownClasses.contains(type.getName()) || isProgram(type), ClassPatterns.NONE);
@@ -72,7 +72,7 @@ public final class SharedValueCodec {
         this.origin = origin;
     }
 
-    private SharedValueCodec(ResultAllowList allowed, @Nullable TaskDataKey key, Origin origin) {
+    private SharedValues(ResultAllowList allowed, @Nullable TaskDataKey key, Origin origin) {
         this.allowed = allowed;
         this.currentKey = () -> key;
         this.loader = allowed.loader();
@@ -84,13 +84,13 @@ public final class SharedValueCodec {
      *
      * @param key authenticates the values that the master and trusted tasks write; null if the job has no key
      */
-    public static SharedValueCodec ofJob(ResultAllowList allowed, @Nullable TaskDataKey key) {
-        return new SharedValueCodec(allowed, key, Origin.JOB);
+    public static SharedValues ofJob(ResultAllowList allowed, @Nullable TaskDataKey key) {
+        return new SharedValues(allowed, key, Origin.JOB);
     }
 
     /** Creates a codec for a job whose tasks all run in this process. */
-    public static SharedValueCodec ofJobInProcess(ResultAllowList allowed) {
-        return new SharedValueCodec(allowed, null, Origin.JOB_IN_PROCESS);
+    public static SharedValues ofJobInProcess(ResultAllowList allowed) {
+        return new SharedValues(allowed, null, Origin.JOB_IN_PROCESS);
     }
 
     /**
@@ -99,15 +99,15 @@ public final class SharedValueCodec {
      * @param ownerKey supplies the current key, which authenticates the values that the owner's programs and workers
      *     write, or null if there is no key
      */
-    public static SharedValueCodec named(
+    public static SharedValues named(
             Set<String> ownClasses, ClassLoader loader, Supplier<@Nullable TaskDataKey> ownerKey) {
-        return new SharedValueCodec(ownClasses, loader, Origin.NAMED, ownerKey);
+        return new SharedValues(ownClasses, loader, Origin.NAMED, ownerKey);
     }
 
     /** Like {@link #named}, for a program whose shared classes do not have to be woven. */
-    public static SharedValueCodec plain(
+    public static SharedValues plain(
             Set<String> ownClasses, ClassLoader loader, Supplier<@Nullable TaskDataKey> ownerKey) {
-        return new SharedValueCodec(ownClasses, loader, Origin.NAMED_PLAIN, ownerKey);
+        return new SharedValues(ownClasses, loader, Origin.NAMED_PLAIN, ownerKey);
     }
 
     /**
