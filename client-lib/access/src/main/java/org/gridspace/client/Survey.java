@@ -72,13 +72,19 @@ public final class Survey {
         return client.matchPacked(MatchKind.READ, query.template(), Long.MAX_VALUE, 0, null);
     }
 
+    /** Like {@link #watchEntries}, but does not pass the entry. */
+    public CompletableFuture<SpaceLease> watch(
+            Collection<? extends Query<?>> queries, Runnable written, Runnable ended) {
+        return this.<Object>watchEntries(queries, entry -> written.run(), ended);
+    }
+
     /**
      * Passes each matching entry that becomes visible to {@code written}, until the returned lease is cancelled.
      * Entries that this process cannot unpack are skipped.
      *
      * @param ended is run if no more events can be delivered
      */
-    public <T> CompletableFuture<SpaceLease> watch(
+    public <T> CompletableFuture<SpaceLease> watchEntries(
             Collection<? extends Query<? extends T>> queries, Consumer<T> written, Runnable ended) {
         QuerySet<T> wanted = QuerySet.of(queries);
         var receiver = new EventReceiver() {

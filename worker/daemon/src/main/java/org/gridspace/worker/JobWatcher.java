@@ -100,7 +100,7 @@ final class JobWatcher {
         var survey = new Survey(client);
         if (!isWatching) { // without permission for notifications, keep polling
             isWatching = true;
-            survey.<JobEntry>watch(ALL_JOBS, this::changed, () -> isWatching = false)
+            survey.<JobEntry>watchEntries(ALL_JOBS, this::changed, () -> isWatching = false)
                     .whenComplete((lease, failure) -> isWatching = failure == null);
         }
         credits.start();

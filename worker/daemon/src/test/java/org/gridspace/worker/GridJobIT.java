@@ -103,6 +103,7 @@ class GridJobIT {
             assertThat(get(Tasks.submitWithGivenValue(pool, "given"))).isEqualTo("given");
         }
         assertThat(testGrid.jobEntries()).isZero();
+        testGrid.awaitEmpty();
     }
 
     @Test

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypeCount;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.grid.Grid;
+import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.StatusEntry;
@@ -149,18 +151,24 @@ final class TestGrid implements AutoCloseable {
     }
 
     /**
-     * Returns the number of job entries in the space, except for those that are kept for users.
+     * Returns the number of job entries in the space, except for those that are kept for users, and those that workers
+     * remove when they notice the end of the job.
      */
     long jobEntries() throws IOException {
+        return countJobEntries(type -> !type.equals(ChunkHolderEntry.class.getName()));
+    }
+
+    private long countJobEntries(Predicate<String> isCounted) throws IOException {
+        Set<String> keptForUsers = Set.of(
+                StatusEntry.class.getName(),
+                LogEntry.class.getName(),
+                JobDetailsEntry.class.getName(),
+                TimingEntry.class.getName());
         try {
             return client().census().get(PATIENCE.toSeconds(), TimeUnit.SECONDS).stream()
                     .filter(line -> line.type().className().startsWith("org.gridspace.job."))
-                    .filter(line -> !Set.of(
-                                    StatusEntry.class.getName(),
-                                    LogEntry.class.getName(),
-                                    JobDetailsEntry.class.getName(),
-                                    TimingEntry.class.getName())
-                            .contains(line.type().className()))
+                    .filter(line -> !keptForUsers.contains(line.type().className()))
+                    .filter(line -> isCounted.test(line.type().className()))
                     .mapToLong(TypeCount::entries)
                     .sum();
         } catch (InterruptedException | java.util.concurrent.ExecutionException | TimeoutException e) {
@@ -168,8 +176,9 @@ final class TestGrid implements AutoCloseable {
         }
     }
 
+    /** Waits until only the entries that are kept for users remain. */
     void awaitEmpty() {
-        await().atMost(PATIENCE).until(() -> jobEntries() == 0);
+        await().atMost(PATIENCE).until(() -> countJobEntries(type -> true) == 0);
     }
 
     @Override
