@@ -42,7 +42,7 @@ public final class Gossip {
     private static final Logger LOG = System.getLogger(Gossip.class.getName());
     private static final long FRESH_MILLIS = 3_000;
 
-    /** What a process with a tracker fetches for members without one. It exceeds a message if the grid does. */
+    /** The sample that a process with a tracker fetches for members without one. It exceeds a message if the grid does. */
     private static final MemberQuery RELAYED_SAMPLE = MemberQuery.ALL.sample(2 * MembershipTable.SAMPLE_SIZE);
 
     private final boolean isOn;

@@ -55,7 +55,7 @@ final class GossipPlan {
     private double hostCredit;
 
     /**
-     * What the process knows about the grid.
+     * The process's view of the grid.
      *
      * @param all the endpoints of all other processes, those that are most likely to answer first
      * @param hosts the endpoints of spaces, which accept connections

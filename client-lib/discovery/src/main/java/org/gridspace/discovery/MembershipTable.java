@@ -47,7 +47,7 @@ final class MembershipTable {
     private int reportedSize;
     private long reportedMillis;
 
-    /** What a process has learned from a message, in ascending order of urgency. */
+    /** The kinds of news in a message, in ascending order of urgency. */
     enum News {
         NONE,
         /** A member is new or has moved, or the description of a space has changed. */

@@ -24,7 +24,7 @@ public final class SpaceCalls implements AutoCloseable {
     private boolean isClosed;
 
     /**
-     * What the worker currently knows. Immutable.
+     * The worker's current view of its calls. Immutable.
      *
      * @param pushed the spaces to which trackers have called the worker, and those that publish no demand. Their demand
      *     is not kept up to date.

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file with the bytes of one blob, whose chunks are written in any order and can be read as soon as they are there.
- * Each operation opens the file anew, because a class path may have thousands of files. Thread-safe.
+ * Each operation opens the file again, because a class path may have thousands of files. Thread-safe.
  */
 final class BlobFile {
     /** The name of the file until it is complete. */

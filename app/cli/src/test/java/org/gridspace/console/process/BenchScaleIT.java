@@ -29,7 +29,7 @@ class BenchScaleIT {
     @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the reports go to the test's log
     static void measure(@TempDir Path folder) throws Exception {
         try (Launched few = bench(folder, FEW, "scale-idle", "scale-large");
-                Launched many = bench(folder, MANY, "scale-idle", "scale-one", "scale-large", "scale-restart")) {
+                Launched many = bench(folder, MANY, "scale")) {
             for (Launched run : List.of(few, many)) {
                 assertThat(run.awaitExit(Launched.LONGEST)).as("%s", run.err()).isZero();
                 run.out().forEach(System.out::println);
@@ -78,6 +78,11 @@ class BenchScaleIT {
     @Test
     void oneTask_onAnIdleGrid_wakesAHandfulOfWorkers() {
         assertThat(figure("scale-one", MANY, "workers woken")).isBetween(1.0, 8.0);
+    }
+
+    @Test
+    void tenOwners_competingForAllSlots_getEqualShares() {
+        assertThat(figure("scale-owners", MANY, "% off a fair share")).isLessThanOrEqualTo(10);
     }
 
     @Test

@@ -22,7 +22,8 @@ import org.gridspace.grid.GridExecutor;
  * <ul>
  *   <li>{@code connect OWNER TRACKER} connects to the owner's space.
  *   <li>{@code run OWNER TASKS} runs a job, and returns the time at which its last result arrived.
- *   <li>{@code begin OWNER TASKS} starts a job without waiting for it.
+ *   <li>{@code open OWNER} starts a job, runs one task, and leaves the job open.
+ *   <li>{@code begin OWNER TASKS} submits tasks to the open job without waiting for them.
  * </ul>
  */
 public final class ScaleMaster {
@@ -33,6 +34,7 @@ public final class ScaleMaster {
 
     private final Path folder;
     private final Map<String, Grid> grids = new HashMap<>();
+    private final Map<String, GridExecutor> openJobs = new HashMap<>();
     private final ExecutorService submitters = Executors.newCachedThreadPool();
 
     private ScaleMaster(Path folder) {
@@ -50,8 +52,13 @@ public final class ScaleMaster {
             case "run" -> {
                 return run(arguments.get(0), Integer.parseInt(arguments.get(1)));
             }
-            case "begin" -> {
+            case "open" -> {
                 GridExecutor job = newJob(arguments.get(0));
+                submit(job, 1).get(0).get();
+                openJobs.put(arguments.get(0), job);
+            }
+            case "begin" -> {
+                GridExecutor job = Objects.requireNonNull(openJobs.get(arguments.get(0)));
                 submitters.submit(() -> submit(job, Integer.parseInt(arguments.get(1))));
             }
             default -> throw new IllegalArgumentException("unknown command");

@@ -24,6 +24,10 @@ import org.gridspace.benchmarks.scale.UsageWindow.Usage;
 final class Scenarios {
     private static final int ONE_TASK_JOBS = 3;
     private static final int MIN_TASKS_PER_SLOT = 3;
+    private static final long SETTLE_SECONDS = 20;
+
+    /** The number of tasks per slot over which shares are measured. With fewer, single tasks decide the result. */
+    private static final int SHARE_ROUNDS = 30;
 
     /** The rate at which two cores can connect nodes to the spaces of several owners. */
     private static final int JOINING_NODES_PER_SECOND = 8;
@@ -45,7 +49,7 @@ final class Scenarios {
         boolean isQuick = options.isQuick();
         taskMillis = options.taskMillis();
         slots = grid.size() * SimulatedGrid.SLOTS;
-        settleSeconds = isQuick ? 5 : 20;
+        settleSeconds = isQuick ? 5 : SETTLE_SECONDS;
         windowSeconds = isQuick ? 20 : 40;
         tasksPerSlot = (int) Math.max(MIN_TASKS_PER_SLOT, (isQuick ? 8_000 : 24_000) / taskMillis);
     }
@@ -80,18 +84,16 @@ final class Scenarios {
         return figures;
     }
 
-    /** Runs a first job of some owners, so that the measured ones neither load classes nor upload the class path. */
-    private void warmUp(int owners) throws IOException, InterruptedException {
-        grid.connectOwners(owners);
+    /** Runs a first job, so that the measured ones neither load classes nor upload the class path. */
+    private void warmUp() throws IOException, InterruptedException {
+        grid.connectOwners(1);
         grid.setTaskMillis(0);
-        for (int i = 0; i < owners; i++) {
-            ask(grid.master(), "run " + owner(i) + " 1");
-        }
+        ask(grid.master(), "run " + owner(0) + " 1");
     }
 
     /** Each job is the first in its space. Reports the median time, and the most workers that connected to one space. */
     private Map<MeasuredQuantity, Double> oneTask() throws IOException, InterruptedException {
-        warmUp(1);
+        warmUp();
         grid.connectOwners(1 + ONE_TASK_JOBS);
         long[] millis = new long[ONE_TASK_JOBS];
         var window = new UsageWindow(grid);
@@ -116,7 +118,7 @@ final class Scenarios {
     }
 
     private Map<MeasuredQuantity, Double> largeJob() throws IOException, InterruptedException {
-        warmUp(1);
+        warmUp();
         grid.setTaskMillis(taskMillis);
         int tasks = tasksPerSlot * slots;
         long requests = grid.requests();
@@ -141,12 +143,20 @@ final class Scenarios {
         return 100.0 * busy / slots / (toMillis - fromMillis);
     }
 
-    /** Each owner submits three times as many tasks as its share can run until the window ends. */
+    /**
+     * Each owner submits three times as many tasks as its share can run until the window ends. All jobs are opened first,
+     * because an owner who starts early gets less afterwards.
+     */
     private Map<MeasuredQuantity, Double> tenOwners() throws IOException, InterruptedException {
-        warmUp(OWNERS);
+        grid.connectOwners(OWNERS);
+        grid.setTaskMillis(0);
+        for (int i = 0; i < OWNERS; i++) {
+            ask(grid.master(), "open " + owner(i));
+        }
         grid.setTaskMillis(taskMillis);
-        long joinSeconds = settleSeconds + grid.size() / JOINING_NODES_PER_SECOND;
-        long tasks = 3 * slots * TimeUnit.SECONDS.toMillis(joinSeconds + windowSeconds) / taskMillis / OWNERS;
+        long joinSeconds = SETTLE_SECONDS + grid.size() / JOINING_NODES_PER_SECOND;
+        long shareMillis = SHARE_ROUNDS * taskMillis;
+        long tasks = 3 * slots * (TimeUnit.SECONDS.toMillis(joinSeconds) + shareMillis) / taskMillis / OWNERS;
         for (int i = 0; i < OWNERS; i++) {
             ask(grid.master(), "begin " + owner(i) + " " + tasks);
         }
@@ -154,7 +164,7 @@ final class Scenarios {
         long requests = grid.requests();
         var window = new UsageWindow(grid);
         long fromMillis = System.currentTimeMillis();
-        TimeUnit.SECONDS.sleep(windowSeconds);
+        TimeUnit.MILLISECONDS.sleep(shareMillis);
         long toMillis = System.currentTimeMillis();
         Usage usage = window.end();
         requests = grid.requests() - requests;

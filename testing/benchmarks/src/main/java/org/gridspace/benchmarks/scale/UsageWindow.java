@@ -14,7 +14,7 @@ final class UsageWindow {
     private final ConnectionTable firstTable;
 
     /**
-     * What a grid has used.
+     * The resources that a grid has used.
      *
      * @param connections the connections that were open at the end or were opened in the window, except for those that
      *     the owners' hosts and masters had open at the end
