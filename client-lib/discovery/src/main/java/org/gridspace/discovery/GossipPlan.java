@@ -149,7 +149,7 @@ final class GossipPlan {
             dueMillis = nowMillis + SEARCH_PAUSE_MILLIS;
         } else {
             pauseMillis = PAUSE_MILLIS.after(pauseMillis);
-            dueMillis = nowMillis + pauseMillis - random.nextLong(pauseMillis / 4);
+            dueMillis = nowMillis + Backoff.jittered(pauseMillis, 4, random);
         }
     }
 

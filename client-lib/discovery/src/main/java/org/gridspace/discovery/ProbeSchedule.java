@@ -38,7 +38,7 @@ final class ProbeSchedule {
     /** Returns the pause after an answer. */
     long afterAnswer() {
         overloadMillis = 0;
-        return CHECK_MILLIS - random.nextLong(CHECK_MILLIS / 8);
+        return Backoff.jittered(CHECK_MILLIS, 8, random);
     }
 
     /**
@@ -59,6 +59,6 @@ final class ProbeSchedule {
     long afterFailure(boolean wasAccepted) {
         overloadMillis = wasAccepted ? OVERLOAD_MILLIS.after(overloadMillis) : 0;
         long longest = Math.max(RETRY_MILLIS, Math.max(spreadMillis, overloadMillis));
-        return longest - random.nextLong(longest / 2);
+        return Backoff.jittered(longest, 2, random);
     }
 }

@@ -1,9 +1,11 @@
 package org.gridspace.server.demand;
 
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.gridspace.common.TokenBucket;
 import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.engine.SpaceEngine;
@@ -27,9 +29,9 @@ public final class DemandMonitor {
     private final BiConsumer<Long, Runnable> timer;
     private final LongSupplier clock;
     private final Subscriber subscriber;
-    private final BurstLimit urgentCounts = new BurstLimit();
+    private final TokenBucket urgentCounts;
     private final DemandEstimator estimator; // confined to the subscriber's executor, as is the next field
-    private final DemandSmoother smoother = new DemandSmoother();
+    private final DemandSmoother smoother;
 
     private long countedVersion;
     private int countedJobs;
@@ -62,6 +64,8 @@ public final class DemandMonitor {
         this.clock = clock;
         this.subscriber = subscriber;
         this.estimator = new DemandEstimator(subscriber.credentials);
+        this.smoother = new DemandSmoother(clock.getAsLong());
+        this.urgentCounts = DemandSmoother.changeLimit(clock.getAsLong());
         count();
     }
 
@@ -73,7 +77,7 @@ public final class DemandMonitor {
         if (counter.jobCount() > countedJobs || counter.queuedCount() > 2 * countedQueued) {
             countedJobs = Integer.MAX_VALUE; // the clock is read once per count at most
             countedQueued = Integer.MAX_VALUE / 2;
-            if (urgentCounts.tryAcquire(clock.getAsLong())) {
+            if (urgentCounts.tryTake(1, TimeUnit.MILLISECONDS.toNanos(clock.getAsLong()))) {
                 isUrgent = true;
                 timer.accept(URGENT_MILLIS, this::countUrgently);
             } else {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.common.TokenBucket;
 import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.discovery.SpaceDemand.Want;
 import org.gridspace.discovery.WorkerNeeds;
@@ -31,13 +33,25 @@ final class DemandSmoother {
     /** The room for the beginning of the text, and for the want into which the surplus is merged. */
     private static final int RESERVED_CHARS = 128;
 
+    private static final int CHANGES_PER_SECOND = 3;
+    private static final int CHANGES_AT_ONCE = 4;
+
     private final Deque<Past> past = new ArrayDeque<>();
-    private final BurstLimit changes = new BurstLimit();
+    private final TokenBucket changes;
     private Map<WorkerNeeds, SlotCount> latest = Map.of();
     private boolean latestHoldsJobs;
     private @Nullable SpaceDemand published;
 
     private record Past(Map<WorkerNeeds, SlotCount> wanted, boolean holdsJobs, long untilMillis) {}
+
+    DemandSmoother(long nowMillis) {
+        changes = changeLimit(nowMillis);
+    }
+
+    /** Returns a full bucket with the rate at which a demand may change. */
+    static TokenBucket changeLimit(long nowMillis) {
+        return new TokenBucket(CHANGES_PER_SECOND, CHANGES_AT_ONCE, TimeUnit.MILLISECONDS.toNanos(nowMillis));
+    }
 
     /** Returns the demand to publish, or empty if it has not changed or must wait for a later call. */
     Optional<SpaceDemand> next(Map<WorkerNeeds, SlotCount> wanted, boolean holdsJobs, long nowMillis) {
@@ -46,7 +60,7 @@ final class DemandSmoother {
         latest = wanted;
         latestHoldsJobs = holdsJobs;
         var demand = new SpaceDemand(holdsJobs || past.stream().anyMatch(Past::holdsJobs), bounded(peaks(nowMillis)));
-        if (demand.equals(published) || !changes.tryAcquire(nowMillis)) {
+        if (demand.equals(published) || !changes.tryTake(1, TimeUnit.MILLISECONDS.toNanos(nowMillis))) {
             return Optional.empty();
         }
         published = demand;

@@ -18,7 +18,7 @@ class DemandSmootherTest {
     private static final long SEED = 1;
     private static final WorkerNeeds ADA = WorkerNeeds.of(Purpose.TASKS, "ada", "");
 
-    private final DemandSmoother smoother = new DemandSmoother();
+    private final DemandSmoother smoother = new DemandSmoother(0);
 
     private Optional<String> next(long nowMillis, long slots, long waiting) {
         return smoother.next(slots == 0 ? Map.of() : Map.of(ADA, new SlotCount(slots, waiting)), slots > 0, nowMillis)

@@ -29,7 +29,7 @@ final class HostPacer {
     private long lastChunkNanos;
     private long starvedNanos;
 
-    /** What a download knows about the other holders. */
+    /** The states of a download's search for other holders. */
     enum Holders {
         /** A lookup or a first connection is in progress. */
         UNKNOWN,

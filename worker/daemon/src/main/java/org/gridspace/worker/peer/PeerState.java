@@ -2,7 +2,7 @@ package org.gridspace.worker.peer;
 
 import java.util.BitSet;
 
-/** What one download knows about a connected peer. Guarded by the {@link ChunkScheduler}. */
+/** Holds the claims and the speed of one peer of a download. Guarded by the {@link ChunkScheduler}. */
 final class PeerState {
     /** Equal for the peers that count as one, which are those of the same lender. */
     final String group;
