@@ -5,14 +5,21 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.common.Backoff;
 
 /** Runs tasks after a delay with the JDK's one timer thread, so that an idle member needs no timers of its own. */
 final class DelayedTasks {
+    /**
+     * Runs the periodic work of all members in this process. With a pool for each member, the timer would have to start
+     * a thread for every task, and would fall behind until registrations expire. Callers must bound their own tasks.
+     */
+    static final Executor SHARED_THREADS = TrackerClient.onDemandThreads("gridspace-discovery");
+
     private DelayedTasks() {}
 
     /** Shortens a delay by up to an eighth, so that members that have started together drift apart. */
     static long jittered(long millis) {
-        return millis - ThreadLocalRandom.current().nextLong(millis / 8 + 1);
+        return Backoff.jittered(millis, 8, ThreadLocalRandom.current());
     }
 
     /**

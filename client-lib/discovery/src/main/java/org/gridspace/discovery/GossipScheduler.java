@@ -7,7 +7,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,11 +23,11 @@ final class GossipScheduler implements AutoCloseable {
     private final Gossip gossip;
     private final GridNetwork network;
     private final GossipPlan plan = new GossipPlan(new Random(), Gossip.now());
-    private final ExecutorService threads = TrackerClient.onDemandThreads("gridspace-gossip");
     private final Set<GossipEndpoint> calling = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isWoken = new AtomicBoolean();
     private final AtomicBoolean isRefreshQueued = new AtomicBoolean();
     private final Object refreshLock = new Object();
+    private volatile boolean isClosed;
     private TrackerAvailability availability = TrackerAvailability.UNDECIDED; // guarded by this, as is the next field
     private CompletableFuture<?> timer = CompletableFuture.completedFuture(null);
 
@@ -74,7 +73,7 @@ final class GossipScheduler implements AutoCloseable {
             case ALONE -> callDueMembers();
         };
         timer.cancel(false);
-        if (!threads.isShutdown()) {
+        if (!isClosed) {
             timer = new CompletableFuture<Void>().completeOnTimeout(null, waitMillis, TimeUnit.MILLISECONDS);
             timer.thenRun(this::wakeUp);
         }
@@ -136,15 +135,13 @@ final class GossipScheduler implements AutoCloseable {
     }
 
     private void execute(Runnable task) {
-        try {
-            threads.execute(task);
-        } catch (RejectedExecutionException e) {
-            LOG.log(Level.TRACE, "Gossip with other members has stopped, because discovery was closed", e);
+        if (!isClosed) {
+            DelayedTasks.SHARED_THREADS.execute(task);
         }
     }
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        isClosed = true;
     }
 }

@@ -20,13 +20,12 @@ import net.jini.core.lookup.ServiceRegistration;
 import net.jini.discovery.DiscoveryEvent;
 import net.jini.discovery.DiscoveryListener;
 import org.gridspace.common.Backoff;
-import org.gridspace.common.DaemonThreads;
 import org.gridspace.vocabulary.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the latest description of one service registered with every tracker that it is told of. For each tracker, it
- * makes all calls in order, and registers again until the tracker has the latest description. A thread exists only while
+ * makes all calls in order, and registers again until the tracker has the latest description. It uses a thread only while
  * a call is due. River's
  * {@code JoinManager} is unsuitable: it can lose a replacement that arrives during a registration, and it pauses for up
  * to 30 s after a failure. Thread-safe.
@@ -169,7 +168,7 @@ final class RegistrationKeeper {
                 }
                 if (!isRunning) {
                     isRunning = true;
-                    DaemonThreads.start("gridspace-registration", this::run);
+                    DelayedTasks.SHARED_THREADS.execute(this::run);
                 }
             }
         }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * {@code LookupDiscovery} opens TCP and UDP ports on every address of the machine, regardless of its configuration.
  *
  * <p>Thread-safe: the state is guarded by this object, and listeners are called by one thread without a lock. Uses at
- * most three daemon threads, plus two for multicast and one for each session.
+ * most three daemon threads, plus two for multicast, one for each session and one for each given address.
  */
 final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     private static final long HEARD_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -355,7 +356,9 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
             candidate.nextCheck.cancel(false);
         }
         if (!closed) {
-            candidate.nextCheck = DelayedTasks.schedule(() -> check(candidate), millis, checks);
+            // Others can announce any number of addresses, so those get only a few threads.
+            Executor threads = candidate.given ? DelayedTasks.SHARED_THREADS : checks;
+            candidate.nextCheck = DelayedTasks.schedule(() -> check(candidate), millis, threads);
         }
     }
 

@@ -91,7 +91,7 @@ public record HostPort(String host, int port) {
     private static boolean isIpv6(String text) {
         int percent = text.indexOf('%');
         String address = percent < 0 ? text : text.substring(0, percent);
-        if (address.indexOf(':') < 0
+        if (address.indexOf(':') == address.lastIndexOf(':') // spares the usual HOST:PORT an exception
                 || percent >= 0 && (percent == text.length() - 1 || text.indexOf(':', percent) >= 0)) {
             return false;
         }
