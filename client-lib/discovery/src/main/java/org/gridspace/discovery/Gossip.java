@@ -373,12 +373,16 @@ public final class Gossip {
             if (search.getRegistrars().length > 0) { // the trackers are silent, but not yet known to be lost
                 fallBackToContacts();
             }
-            if (replacesTrackers() && known.isLarge(now())) {
-                forwarding
-                        .take(query, select(query), now())
-                        .ifPresent(other -> search.call(() -> exchange(other, now.network.identity(), query)));
+            boolean isAnswered = replacesTrackers();
+            if (isAnswered && known.isLarge(now())) {
+                isAnswered = forwarding.forward(
+                        query,
+                        select(query),
+                        now(),
+                        other -> search.call(() -> exchange(other, now.network.identity(), query))
+                                .isPresent());
             }
-            return new TrackerClient.MemberList(select(query), replacesTrackers() ? 1 : 0, false);
+            return new TrackerClient.MemberList(select(query), isAnswered ? 1 : 0, false);
         }
         boolean showsAllGrids = query.equals(MemberQuery.STANDALONE_SPACES) || query.equals(MemberQuery.ALL);
         if (showsAllGrids && look.answers() >= maxAnswers) { // a missing tracker is no evidence about its grid
@@ -507,12 +511,19 @@ public final class Gossip {
         ActiveState now = active;
         Stream<GossipEndpoint> all = Stream.concat(
                 peers.stream().map(place -> new GossipEndpoint(place, "")),
-                now == null ? Stream.empty() : Stream.concat(knownEndpoints(now), now.peerCache.endpoints().stream()));
+                now == null ? Stream.empty() : Stream.concat(knownEndpoints(now), earlierEndpoints(now)));
         Stream<GossipEndpoint> hosts = members()
                 .map(FoundMember::info)
                 .filter(MemberQuery.SPACES::matches)
                 .flatMap(info -> GossipEndpoint.of(info).stream());
         return new GossipPlan.Targets(others(all), others(hosts), replacesTrackers(), known.isLarge(now()));
+    }
+
+    /** The records of the contacts can expire before the first exchange, and a process may have no cache. */
+    private static Stream<GossipEndpoint> earlierEndpoints(ActiveState now) {
+        return Stream.concat(
+                now.peerCache.endpoints().stream(),
+                now.contacts.members().stream().flatMap(member -> GossipEndpoint.of(member.info()).stream()));
     }
 
     private List<GossipEndpoint> others(Stream<GossipEndpoint> endpoints) {
@@ -526,9 +537,11 @@ public final class Gossip {
         MembershipTable.News news = known.merge(message, now());
         boolean replacedTrackers = replacesTrackers();
         lastExchangeMillis = now();
-        List<FoundMember> members =
-                message.sightings().stream().map(MemberSighting::member).toList();
-        searches.forEach(search -> search.learnFrom(members, false));
+        if (!message.isFromLender()) { // a lender must not choose addresses to which this process connects
+            List<FoundMember> members =
+                    message.sightings().stream().map(MemberSighting::member).toList();
+            searches.forEach(search -> search.learnFrom(members, false));
+        }
         ActiveState now = active;
         if (now != null && (news != MembershipTable.News.NONE || !replacedTrackers || !isAlone)) {
             if (news == MembershipTable.News.DEMAND) {

@@ -37,6 +37,10 @@ record GossipMessage(
 
     private static final String HAS_QUERY = "query";
 
+    boolean isFromLender() {
+        return sender != null && sender.isLender();
+    }
+
     /** Writes the sightings in order, omitting those that exceed the limits that {@link #read} enforces. */
     void write(DataOutput out) throws IOException {
         int left = MAX_TOTAL_CHARS - write(summary(), 0, false, MAX_TOTAL_CHARS, out);

@@ -42,18 +42,26 @@ final class GossipServer implements AutoCloseable {
     /** The rate at which exchanges are accepted, after a burst. Further callers turn to other members. */
     static final int EXCHANGES_PER_SECOND = 16;
 
+    /** The number of exchanges that may be in progress, and the size of a burst. */
+    static final int MAX_CONNECTIONS = 64;
+
     private static final Logger LOG = System.getLogger(GossipServer.class.getName());
     private static final int MAGIC = 0x47534731;
-    private static final int MAX_CONNECTIONS = 64;
     private static final int CONNECT_MILLIS = 2_000;
     private static final int EXCHANGE_SECONDS = 15;
 
     private final ServerSocket listening;
     private final GossipEndpoint endpoint;
     private final UnaryOperator<GossipMessage> answer;
-    private final TokenBucket budget = new TokenBucket(EXCHANGES_PER_SECOND, MAX_CONNECTIONS, System.nanoTime());
-    private final Semaphore callers = new Semaphore(MAX_CONNECTIONS);
+    private final Allowance ofLenders = new Allowance();
+    private final Allowance ofOthers = new Allowance();
     private final ThreadFactory threads = DaemonThreads.numbered("gridspace-peers");
+
+    /** Limits one group of callers. Lenders are a group of their own, so that they cannot keep other members out. */
+    private static final class Allowance {
+        final TokenBucket budget = new TokenBucket(EXCHANGES_PER_SECOND, MAX_CONNECTIONS, System.nanoTime());
+        final Semaphore callers = new Semaphore(MAX_CONNECTIONS);
+    }
 
     /** Starts listening on the local address of the network. */
     GossipServer(GridNetwork network, String gridTag, UnaryOperator<GossipMessage> answer) throws IOException {
@@ -76,14 +84,16 @@ final class GossipServer implements AutoCloseable {
     }
 
     private void receive(Socket socket) {
-        if (budget.tryTake(1, System.nanoTime()) && callers.tryAcquire()) {
-            threads.newThread(() -> serve(socket)).start();
+        Member caller = Member.behind(socket.getInetAddress());
+        Allowance allowance = caller != null && caller.isLender() ? ofLenders : ofOthers;
+        if (allowance.budget.tryTake(1, System.nanoTime()) && allowance.callers.tryAcquire()) {
+            threads.newThread(() -> serve(socket, allowance)).start();
         } else {
             Sockets.closeQuietly(socket);
         }
     }
 
-    private void serve(Socket socket) {
+    private void serve(Socket socket, Allowance allowance) {
         try (socket) {
             closeAfterTimeout(socket);
             DataInputStream in = input(socket);
@@ -91,13 +101,14 @@ final class GossipServer implements AutoCloseable {
             if (gridTag.isEmpty() || gridTag.equals(endpoint.gridTag()) || socket instanceof MemberSocket) {
                 GossipMessage reply = answer.apply(read(socket, in));
                 // The answer to a query counts as several exchanges if it is long.
-                budget.take(Math.max(0, reply.sightings().size() / MembershipTable.SAMPLE_SIZE - 1), System.nanoTime());
+                allowance.budget.take(
+                        Math.max(0, reply.sightings().size() / MembershipTable.SAMPLE_SIZE - 1), System.nanoTime());
                 send(socket, endpoint.gridTag(), reply);
             }
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.DEBUG, "An incoming gossip exchange failed", e);
         } finally {
-            callers.release();
+            allowance.callers.release();
         }
     }
 

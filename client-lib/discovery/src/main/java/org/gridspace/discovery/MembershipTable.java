@@ -77,7 +77,7 @@ final class MembershipTable {
     /**
      * The record of one member.
      *
-     * @param isFirstHand whether the record came directly from the member's process
+     * @param isFirstHand whether the member's process has been in direct contact since a tracker last listed it
      * @param rank the rank that follows from the description
      * @param changeRank the rank that follows from the last change, which was learned at {@code changedMillis}
      */
@@ -166,7 +166,8 @@ final class MembershipTable {
             long seenMillis = nowMillis - sighting.ageMillis();
             Known before = others.get(sighting.member().info().id());
             if (sighting.ageMillis() < lifetimeMillis && (before == null || seenMillis >= before.seenMillis)) {
-                News news = keep(sighting.member(), seenMillis, sighting.isOwn(), nowMillis);
+                boolean isFirstHand = sighting.isOwn() || before != null && before.isFirstHand;
+                News news = keep(sighting.member(), seenMillis, isFirstHand, nowMillis);
                 all = news.compareTo(all) > 0 ? news : all;
             }
         }

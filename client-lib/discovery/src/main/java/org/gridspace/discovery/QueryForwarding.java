@@ -1,10 +1,9 @@
 package org.gridspace.discovery;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.gridspace.keys.Member;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,29 +12,47 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueryForwarding {
     private static final long AGAIN_MILLIS = 30_000;
-    private static final long AGAIN_IF_EMPTY_MILLIS = 4_000;
+    private static final long RETRY_MILLIS = 4_000;
 
-    private final Map<MemberQuery, Long> askedMillis = new HashMap<>();
-    private @Nullable GossipEndpoint target;
+    private final Map<MemberQuery, Attempt> attempts = new ConcurrentHashMap<>();
+    private @Nullable GossipEndpoint target; // guarded by this
+
+    private record Attempt(long millis, boolean hasFailed) {}
 
     /** Considers a member that has replied. A lender may report only its own workers, and a newcomer knows too few. */
     synchronized void replied(GossipEndpoint other, GossipMessage reply, int knownHere) {
-        Member sender = reply.sender();
         int knownThere = Math.max(reply.knownMembers(), reply.sightings().size());
-        if ((sender == null || !sender.isLender()) && (target == null || 2 * knownThere >= knownHere)) {
+        if (!reply.isFromLender() && (target == null || 2 * knownThere >= knownHere)) {
             target = other;
         }
     }
 
-    /** Returns the member to ask now, unless the result that this process has is good enough or was fetched recently. */
-    synchronized Optional<GossipEndpoint> take(MemberQuery query, List<FoundMember> result, long nowMillis) {
-        askedMillis.values().removeIf(millis -> nowMillis - millis >= AGAIN_MILLIS);
-        Long last = askedMillis.get(query);
-        boolean isRecent = last != null && (!result.isEmpty() || nowMillis - last < AGAIN_IF_EMPTY_MILLIS);
-        if (target == null || isRecent || query.isRandom() && query.isPartial(result)) {
-            return Optional.empty();
+    /**
+     * Asks another member, unless the result that this process has is good enough or was fetched recently.
+     *
+     * @param ask passes the query on, and returns whether the member has replied; may block
+     * @return false if the latest attempt has failed, so that the result may lack members
+     */
+    boolean forward(MemberQuery query, List<FoundMember> result, long nowMillis, Predicate<GossipEndpoint> ask) {
+        if (query.isRandom() && query.isPartial(result)) {
+            return true;
         }
-        askedMillis.put(query, nowMillis);
-        return Optional.of(target);
+        GossipEndpoint other = take(query, result.isEmpty(), nowMillis);
+        if (other != null) {
+            attempts.put(query, new Attempt(nowMillis, !ask.test(other)));
+        }
+        Attempt last = attempts.get(query);
+        return last == null || !last.hasFailed;
+    }
+
+    private synchronized @Nullable GossipEndpoint take(MemberQuery query, boolean isEmpty, long nowMillis) {
+        attempts.values().removeIf(attempt -> nowMillis - attempt.millis >= AGAIN_MILLIS);
+        Attempt last = attempts.get(query);
+        boolean isDue = last == null || (isEmpty || last.hasFailed) && nowMillis - last.millis >= RETRY_MILLIS;
+        if (target == null || !isDue) {
+            return null;
+        }
+        attempts.put(query, new Attempt(nowMillis, last != null && last.hasFailed));
+        return target;
     }
 }

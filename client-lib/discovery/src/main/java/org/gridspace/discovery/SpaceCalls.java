@@ -58,7 +58,7 @@ public final class SpaceCalls implements AutoCloseable {
     private boolean refresh() {
         List<FoundMember> now = search.plainRegistrars().isEmpty()
                 ? gossip.unlisted(MemberQuery.SPACES)
-                : search.queryTrackers(MemberQuery.SPACES, TrackerClient.TIMEOUT_NANOS)
+                : search.queryMembers(MemberQuery.SPACES, TrackerClient.TIMEOUT_NANOS)
                         .members();
         synchronized (this) {
             listed = now;

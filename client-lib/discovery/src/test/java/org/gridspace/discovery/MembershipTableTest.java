@@ -166,4 +166,15 @@ class MembershipTableTest {
                 .extracting(MemberSighting::member)
                 .contains(busy, worker);
     }
+
+    @Test
+    void firstHand_afterNewerHearsay_staysUntilATrackerListsTheMember() {
+        var known = table();
+        known.merge(List.of(new MemberSighting(worker, 0, true)), 0);
+        known.merge(List.of(new MemberSighting(worker, 90, false)), 100);
+        assertThat(known.firstHand(100)).containsExactly(worker);
+
+        known.replaceListed(MemberQuery.ALL, List.of(worker), 200);
+        assertThat(known.firstHand(200)).isEmpty();
+    }
 }
