@@ -8,7 +8,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -18,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.keys.AuthRequest;
 import org.gridspace.keys.AuthResponse;
@@ -42,14 +39,7 @@ final class ConnectionAuthenticator implements AutoCloseable {
     private final MemberCredentials keys;
     private final ConnectionLimits limits;
     private final Runnable removeRevocationListener;
-    /** Runs the TLS computations, which take milliseconds and must not block the space's event loop. */
-    private final ThreadPoolExecutor handshakeExecutor = new ThreadPoolExecutor(
-            1,
-            1,
-            30,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(ConnectionLimits.MAX_PENDING),
-            new DefaultThreadFactory("gridspace-handshakes", true));
+    private final HandshakeQueue handshakes = new HandshakeQueue();
     /** Connections that are not authenticated yet, oldest first. */
     private final Set<Channel> waiting = new LinkedHashSet<>();
     /** Admitted connections by member name. Concurrent, because connections move to other event loops. */
@@ -58,7 +48,6 @@ final class ConnectionAuthenticator implements AutoCloseable {
     ConnectionAuthenticator(MemberCredentials keys, ConnectionLimits limits) {
         this.keys = keys;
         this.limits = limits;
-        handshakeExecutor.allowCoreThreadTimeOut(true);
         this.removeRevocationListener =
                 keys.onRevocation(() -> admitted.values().forEach(all -> all.forEach(this::closeIfRevoked)));
     }
@@ -99,7 +88,8 @@ final class ConnectionAuthenticator implements AutoCloseable {
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
             if (!isRefused && in.getByte(in.readerIndex()) == PlaintextRejection.TLS_FIRST_BYTE) {
-                context.pipeline().replace(this, "tls", new SslHandler(keys.engine(null), handshakeExecutor));
+                var tls = new SslHandler(keys.engine(null), handshakes.executorFor(context.channel()));
+                context.pipeline().replace(this, "tls", tls);
                 return;
             }
             in.skipBytes(in.readableBytes());
@@ -191,6 +181,6 @@ final class ConnectionAuthenticator implements AutoCloseable {
     @Override
     public void close() {
         removeRevocationListener.run();
-        handshakeExecutor.shutdownNow();
+        handshakes.close();
     }
 }
