@@ -1,10 +1,12 @@
 package org.gridspace.worker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.worker.TestGrid.PATIENCE;
 
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -12,17 +14,21 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
+import org.gridspace.testkit.PortReservations;
+import org.gridspace.testkit.PreviousRelease;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a real worker with one slot comes to the spaces that have demand, and leaves them. */
 class CalledWorkersIT {
@@ -147,5 +153,59 @@ class CalledWorkersIT {
         worker();
 
         assertThat(square(job(space), 5)).isEqualTo(25);
+    }
+
+    @Test
+    void worker_withTwoTrackers_followsTheCallsOfEither() throws Exception {
+        TrackerServer second = tracker(0);
+        var both = new GridNetwork(List.of(tracker.address(), second.address()), groups, GridNetwork.LOOPBACK, false);
+        network = both;
+        worker();
+        GridExecutor shared = job(space("both"));
+        assertThat(square(shared, 2)).isEqualTo(4);
+
+        network = GridNetwork.loopback(second.address());
+        assertThat(square(job(space("second")), 3)).isEqualTo(9);
+
+        second.close();
+        network = both;
+        assertThat(square(shared, 4)).isEqualTo(16);
+        assertThat(square(job(space("first")), 5)).isEqualTo(25);
+    }
+
+    /** That tracker is a Reggie without sessions, so the worker has to notice the change in demand itself. */
+    @Test
+    void worker_withATrackerOfThePreviousRelease_findsTheDemand(@TempDir Path home) throws Exception {
+        int port = PortReservations.reserve();
+        Process previous = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Dgridspace.home=" + home,
+                        "-cp",
+                        PreviousRelease.dist().resolve("lib") + "/*",
+                        "org.gridspace.console.Gridspace",
+                        "tracker",
+                        "--port=" + port,
+                        "--http=0",
+                        "--groups=" + groups.get(0))
+                .redirectErrorStream(true)
+                .start();
+        try {
+            assertThat(previous.inputReader(UTF_8).lines().anyMatch(line -> line.startsWith("READY ")))
+                    .isTrue();
+            network = GridNetwork.loopback(new TrackerAddress(GridNetwork.LOOPBACK, port));
+            TestSpace idle = space("idle");
+            TestSpace busy = space("busy");
+            network = network.withPeers(List.of());
+            worker();
+
+            assertThat(square(job(busy), 2)).isEqualTo(4);
+            assertThat(sessions(idle)).isZero();
+            assertThat(square(job(idle), 3)).isEqualTo(9);
+
+            network = GridNetwork.around(network.gossip().place().orElseThrow(), false);
+            assertThat(square(job(space("unlisted")), 4)).isEqualTo(16);
+        } finally {
+            previous.destroyForcibly().waitFor();
+        }
     }
 }

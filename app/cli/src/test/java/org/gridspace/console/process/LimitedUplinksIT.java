@@ -43,6 +43,8 @@ class LimitedUplinksIT {
     private final List<List<String>> machineOf = new ArrayList<>();
 
     private final List<Launched> workers = new ArrayList<>();
+    private KeyFolders keys;
+    private List<String> middle;
     private LargeDataGrid grid;
 
     private record Outcome(long millis, double copies) {}
@@ -50,9 +52,9 @@ class LimitedUplinksIT {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can make networks");
-        var keys = new KeyFolders(folder);
+        keys = new KeyFolders(folder);
         keys.found();
-        List<String> middle = machines.add();
+        middle = machines.add();
         Machines.bridge(middle, "lan", "10.0.0.254");
         for (int i = 0; i <= WORKERS; i++) {
             List<String> machine = machines.add();
@@ -148,5 +150,32 @@ class LimitedUplinksIT {
         double copies = sentCopies() - before;
         System.out.printf("With a restart of the worker, the source has sent %.2f copies%n", copies);
         assertThat(copies).isLessThan(1.5);
+    }
+
+    @Test
+    void input_withWorkersBehindNat_comesFromTheReachableWorker() throws Exception {
+        Job job = grid.startJob(machineOf.get(0), Kind.FILE);
+        startBehindNat("attic", "10.0.0.201");
+        job.run("read 1 2");
+        startWorkers(1, "lan"); // cannot reach the only holder
+        job.run("read 2 4");
+
+        double before = sentCopies();
+        job.begin("read 3 6");
+        startBehindNat("shed", "10.0.0.202");
+        job.await("read 3 6");
+        job.finish();
+        double copies = sentCopies() - before;
+        System.out.printf("For a worker behind NAT, the source has sent %.2f copies%n", copies);
+        assertThat(copies).isLessThan(0.5);
+    }
+
+    private void startBehindNat(String name, String routerAddress) throws Exception {
+        List<String> router = machines.add();
+        List<String> behind = machines.add();
+        Machines.plug(middle, "lan", router, routerAddress);
+        Machines.hide(router, behind);
+        keys.join(name, Set.of(Role.LENDER), TRACKER);
+        workers.add(grid.startWorker(name, behind, "--upload lan"));
     }
 }
