@@ -64,6 +64,9 @@ class TattlersTest {
     static final String TOLD = "gridspace.test.told";
     private static final String STRANGER = "org.gridspace.codec.Stranger$";
 
+    /** Keeps the test's own objects reachable, so that only a decoded copy can record a call of its finalizer. */
+    private static final List<Object> ORIGINALS = new ArrayList<>();
+
     private final ClassLoader before = Thread.currentThread().getContextClassLoader();
     private final EntryCodec codec = new EntryCodec();
 
@@ -117,7 +120,9 @@ class TattlersTest {
             }
             Constructor<?> constructor = type.getDeclaredConstructors()[0];
             constructor.setAccessible(true);
-            return constructor.newInstance(arguments);
+            Object original = constructor.newInstance(arguments);
+            ORIGINALS.add(original);
+            return original;
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);
         }

@@ -67,7 +67,9 @@ class WaitingTasksIT {
             assertThat(come)
                     .containsExactlyInAnyOrderElementsOf(
                             IntStream.rangeClosed(1, 20).boxed().toList());
-            assertThat(worker.stats().done()).isEqualTo(20);
+            // The master can have a result before the worker has the reply to its commit.
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(worker.stats().done()).isEqualTo(20));
         }
     }
 

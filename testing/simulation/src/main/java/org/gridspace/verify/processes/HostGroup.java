@@ -3,7 +3,9 @@ package org.gridspace.verify.processes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gridspace.discovery.FoundMember;
@@ -28,6 +30,7 @@ final class HostGroup {
     private final int size;
     private final long leaseMillis;
     private final List<ManagedProcess> hosts = new ArrayList<>();
+    private final Map<String, Integer> portsBySpace = new LinkedHashMap<>();
     private String tracker = "";
     private int doomed;
 
@@ -44,7 +47,10 @@ final class HostGroup {
     }
 
     /** Starts the tracker and the hosts, and returns the spaces once each has all its replicas. */
-    List<OutageSpaceClient> start() throws IOException, InterruptedException {
+    List<OutageSpaceClient> start(StablePorts ports) throws IOException, InterruptedException {
+        for (int number = 1; number <= (size == 1 ? HOSTS_PER_PROCESS : size); number++) {
+            portsBySpace.put(name + "-" + number, ports.next());
+        }
         ManagedProcess first = program(name + "-tracker", "tracker", "--port=0", "--http=0");
         tracker = ProcessCluster.await(first.line("READY ")).split(" ")[3].substring("jini://".length());
         startHosts();
@@ -63,7 +69,7 @@ final class HostGroup {
                 .filter(info -> info.kind().equals(MemberInfo.SPACE))
                 .filter(info -> Integer.parseInt(info.attributes().getOrDefault("replicas", "1")) == size)
                 .count();
-        return whole == (size == 1 ? HOSTS_PER_PROCESS : size);
+        return whole == portsBySpace.size();
     }
 
     /** Starts or restarts the hosts and waits until all are ready. */
@@ -72,8 +78,8 @@ final class HostGroup {
         if (size == 1) {
             hosts.add(manyHosts());
         } else {
-            for (int number = 1; number <= size; number++) {
-                hosts.add(host(name + "-" + number));
+            for (String space : portsBySpace.keySet()) {
+                hosts.add(host(space));
             }
         }
         List<CompletableFuture<String>> ready =
@@ -89,6 +95,7 @@ final class HostGroup {
                 "space",
                 space,
                 "--tracker=" + tracker,
+                "--port=" + portsBySpace.get(space),
                 "--data=" + data().resolve(space),
                 "--replicas=" + size,
                 "--verbose");
@@ -96,9 +103,7 @@ final class HostGroup {
 
     private ManagedProcess manyHosts() throws IOException {
         List<String> arguments = new ArrayList<>(List.of(HostsProgram.class.getName(), tracker, data().toString()));
-        for (int number = 1; number <= HOSTS_PER_PROCESS; number++) {
-            arguments.add(name + "-" + number);
-        }
+        portsBySpace.forEach((space, port) -> arguments.addAll(List.of(space, port.toString())));
         return program(name + "-hosts", arguments);
     }
 

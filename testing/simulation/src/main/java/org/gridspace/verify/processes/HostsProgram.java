@@ -16,8 +16,8 @@ import org.gridspace.server.replication.Durability;
 
 /**
  * Main class of a process that runs several hosts, which saves starting a JVM for each. The hosts alternate between the
- * two durability modes and are killed together. The arguments are the tracker address, a data directory and the space
- * names. Prints {@code READY} when all hosts are registered.
+ * two durability modes and are killed together. The arguments are the tracker address, a data directory, and the name
+ * and port of each space. Prints {@code READY} when all hosts are registered.
  */
 public final class HostsProgram {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -30,11 +30,12 @@ public final class HostsProgram {
         System.setOut(System.err);
         GridNetwork network = GridNetwork.loopback(TrackerAddress.parse(args[0]));
         List<SpaceHost> hosts = new ArrayList<>();
-        for (String name : List.of(args)
-                .subList(2, args.length)) { // Start the hosts sequentially, because each one searches for free ports.
+        for (int i = 2; i < args.length; i += 2) { // sequentially, because each host searches for free ports
+            String name = args[i];
             Durability durability = hosts.size() % 2 == 0 ? Durability.ASYNC : Durability.FSYNC;
             var storage = new StorageConfig(Path.of(args[1]).resolve(name), durability, 1, StorageConfig.REPLACE_AFTER);
-            hosts.add(SpaceHost.start(new SpaceHostConfig(name, network, 0, 0, false, storage)));
+            hosts.add(SpaceHost.start(
+                    new SpaceHostConfig(name, network, Integer.parseInt(args[i + 1]), 0, false, storage)));
         }
         for (SpaceHost host : hosts) {
             if (!host.awaitLeader(TIMEOUT) || !host.awaitRegistered(TIMEOUT)) {

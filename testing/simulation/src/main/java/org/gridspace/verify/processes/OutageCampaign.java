@@ -26,6 +26,7 @@ public final class OutageCampaign implements AutoCloseable {
     private final OutagePlan plan;
     private final RunContext context;
     private final AtomicInteger remainingSpaces;
+    private final StablePorts ports = new StablePorts();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         var thread = new Thread(task, "gridspace-outage");
         thread.setDaemon(true);
@@ -72,7 +73,7 @@ public final class OutageCampaign implements AutoCloseable {
 
     private void runOutages(HostGroup group, Random random, Consumer<OutageReport> listener)
             throws IOException, InterruptedException {
-        List<OutageSpaceClient> spaces = group.start();
+        List<OutageSpaceClient> spaces = group.start(ports);
         var runner = new OutageRunner(group, spaces, threads, WATCHED_LEASES * plan.leaseMillis());
         while (remainingSpaces.getAndAdd(-spaces.size()) > 0) {
             OutageReport report = runner.run(OutageScenario.random(random, spaces.size(), plan.leaseMillis()));
