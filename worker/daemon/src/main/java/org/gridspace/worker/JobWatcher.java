@@ -67,17 +67,23 @@ final class JobWatcher {
         this.credits = new CreditCollector(client, javas.get(0).admission(), shared.usageMeter);
     }
 
-    /** Schedules an update. Called by the heartbeat; does not block. */
-    void beat() {
-        shared.threads.execute(this::update);
+    /** Schedules an update. Does not block. */
+    void updateSoon() {
+        shared.threads.execute(this::updateAndRefill);
     }
 
-    /** Returns whether the heartbeat needs to call {@link #beat}. */
+    /** Returns whether the heartbeat needs to call {@link #update}. */
     synchronized boolean isBusy() {
         return !isClosed && (isStale || hasFailed || !jobs.isEmpty() || !isWatching);
     }
 
-    private void update() {
+    private void updateAndRefill() {
+        update();
+        shared.scheduler.refill();
+    }
+
+    /** Lists the jobs if that is due, and updates their sources and offers. May read files, but waits for no reply. */
+    void update() {
         shared.reporter.searchIfDue();
         synchronized (this) {
             boolean needsPolling = !isWatching || isTruncated || hasFailed;
@@ -93,7 +99,6 @@ final class JobWatcher {
             boolean isShared = (!isTruncated && shared.scheduler.isContested()) || shared.scheduler.isSelective();
             jobs.values().forEach(job -> job.update(isShared));
         }
-        shared.scheduler.refill();
     }
 
     private void read() {
@@ -119,7 +124,7 @@ final class JobWatcher {
             }
         }
         isStale = true;
-        beat();
+        updateSoon();
     }
 
     private void found(@Nullable List<JobEntry> entries, @Nullable Throwable failure) {
@@ -134,7 +139,7 @@ final class JobWatcher {
             isTruncated = entries.size() >= MAX_JOBS;
             list(entries);
         }
-        update();
+        updateAndRefill();
     }
 
     private void list(List<JobEntry> entries) {
@@ -155,7 +160,7 @@ final class JobWatcher {
     }
 
     private WatchedJob watch(UUID id, JobEntry entry) {
-        return new WatchedJob(feed.jobs().describe(client, id, entry), feed, client, shared, javas, this::beat);
+        return new WatchedJob(feed.jobs().describe(client, id, entry), feed, client, shared, javas, this::updateSoon);
     }
 
     /** Returns whether this worker has an offer to any job of the space. */
@@ -163,7 +168,7 @@ final class JobWatcher {
         return jobs.values().stream().anyMatch(WatchedJob::hasOffer);
     }
 
-    /** Resumes after {@link #close} in the same session, at the next {@link #beat}. */
+    /** Resumes after {@link #close} in the same session, at the next {@link #update}. */
     synchronized void reopen() {
         isClosed = false;
         isStale = true;

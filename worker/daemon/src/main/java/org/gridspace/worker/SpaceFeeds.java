@@ -85,6 +85,8 @@ final class SpaceFeeds {
         boolean hasBeenUsed = feed.hasBeenUsed();
         if (ofTasks != Activity.IDLE) {
             return ofTasks;
+        } else if (feed.mayConnectSoon()) {
+            return Activity.CONNECTING;
         } else if (!feed.isConnected()) {
             return Activity.DISCONNECTED;
         } else if (hasBeenUsed || timings.isWritingTo(feed)) {

@@ -43,6 +43,8 @@ final class SpaceSelector {
     /** The states of the worker in one space since the previous review, in rising order of involvement. */
     enum Activity {
         DISCONNECTED,
+        /** One of the first attempts to connect is in progress, which takes a while if the host is busy. */
+        CONNECTING,
         /** The space has no task for this worker. */
         IDLE,
         /** The space may have a task, but the worker has no free slot. */
@@ -93,7 +95,7 @@ final class SpaceSelector {
             return;
         }
         stay.activity = activity;
-        if (activity.compareTo(Activity.POSTPONED) >= 0) {
+        if (activity == Activity.CONNECTING || activity.compareTo(Activity.POSTPONED) >= 0) {
             stay.usefulAtMillis = nowMillis;
         }
         if (activity.compareTo(Activity.WORKING) >= 0) {

@@ -121,12 +121,9 @@ final class SpaceTaskFeed {
         return leasePolicy;
     }
 
-    /** Schedules an update of the space's job list, if necessary. Does not block. */
-    void beat() {
-        JobWatcher its = board();
-        if (its != null && its.isBusy()) {
-            its.beat();
-        }
+    /** Returns the watcher of the space's jobs if it needs an update. */
+    Optional<JobWatcher> busyWatcher() {
+        return Optional.ofNullable(board()).filter(JobWatcher::isBusy);
     }
 
     private void leaveBoard() {
@@ -153,6 +150,11 @@ final class SpaceTaskFeed {
 
     synchronized boolean isConnected() {
         return client != null;
+    }
+
+    /** Returns whether the feed is connecting, and has failed at most twice in a row, as it may with a busy host. */
+    synchronized boolean mayConnectSoon() {
+        return connecting && pauseNanos <= 2 * RETRY_NANOS.first();
     }
 
     /** Returns whether a task has arrived since the previous call, or a commit is still unanswered. */
@@ -194,7 +196,7 @@ final class SpaceTaskFeed {
             its.close();
         }
         adjust();
-        beat();
+        busyWatcher().ifPresent(JobWatcher::updateSoon);
     }
 
     private synchronized @Nullable JobWatcher board() {
@@ -244,14 +246,14 @@ final class SpaceTaskFeed {
             fresh.close();
         } else {
             adjust();
-            beat();
+            busyWatcher().ifPresent(JobWatcher::updateSoon);
         }
     }
 
     /** The random part keeps the workers of a space from returning all at once. */
     private synchronized void pauseBeforeConnecting() {
         pauseNanos = RETRY_NANOS.after(pauseNanos);
-        connectAtNanos = System.nanoTime() + ThreadLocalRandom.current().nextLong(pauseNanos / 2, pauseNanos);
+        connectAtNanos = System.nanoTime() + Backoff.jittered(pauseNanos, 2, ThreadLocalRandom.current());
     }
 
     private void warnOnce(String what, SpaceAddress target, Throwable why) {
@@ -375,15 +377,19 @@ final class SpaceTaskFeed {
         if (!which.isClosed()) { // it may have been closed because this process is exiting
             warnOnce(UNREACHABLE, at, why);
         }
+        stopLeasedTasks();
+        withdrawTakes();
+        leaveBoard();
+        jobs.forget();
+        which.close();
+    }
+
+    private void stopLeasedTasks() {
         for (LeasedTask task : line.leasedTasks()) {
             if (task.feed() == this) {
                 task.stop(LeasedTask.StopReason.LOST);
             }
         }
-        withdrawTakes();
-        leaveBoard();
-        jobs.forget();
-        which.close();
     }
 
     /** Returns the client, or null while disconnected. */
@@ -428,6 +434,7 @@ final class SpaceTaskFeed {
             at = client;
             client = null;
         }
+        stopLeasedTasks(); // a task that arrived late would otherwise fail as if this worker had a fault
         jobs.forget();
         if (at != null) {
             at.close();

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -62,8 +63,9 @@ final class WorkerCore {
     private final ScheduledExecutorService heartbeat =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("gridspace-heartbeat"));
     private volatile Consumer<SpaceFeeds.Load> loadListener = load -> {};
-    private long jobsCheckedAtNanos = System.nanoTime(); // confined to the heartbeat, as is the next field
+    private long jobsCheckedAtNanos = System.nanoTime(); // confined to the heartbeat, as are all below
     private long emptyBeats;
+    private Future<?> upkeep = CompletableFuture.completedFuture(null);
 
     /**
      * The identity and settings of a worker.
@@ -142,7 +144,7 @@ final class WorkerCore {
 
     void begin() {
         slotThreads.ensureAtLeast(line.runLimit());
-        heartbeat.scheduleWithFixedDelay(this::beat, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
+        heartbeat.scheduleWithFixedDelay(() -> runLogged(this::beat), BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the worker's statistics, with the given number of sandbox processes. */
@@ -228,42 +230,63 @@ final class WorkerCore {
     }
 
     private void beat() {
+        DualClockTime moment = DualClockTime.now();
+        long now = moment.nanos();
+        emptyBeats = line.size() == 0 && !runners.mayHaveUsed() ? emptyBeats + 1 : 0;
+        if (emptyBeats > IDLE_AFTER_BEATS && emptyBeats % IDLE_BEAT_DIVISOR != 0) {
+            return;
+        }
+        for (LeasedTask task : line.leasedTasks()) {
+            task.renewIfDue(moment);
+            task.sendOutput();
+            if (task.ranNanos(now) > WATCH_NANOS && task.isUnwatched()) {
+                task.feed().watch(task);
+            }
+        }
+        if (line.size() > 0) {
+            overdueTasks.wake();
+        }
+        if (now - jobsCheckedAtNanos > JOB_CHECK_NANOS) {
+            jobsCheckedAtNanos = now;
+            feeds.all().forEach(feed -> feed.jobs().check(now, JOB_IDLE_NANOS));
+            runners.evictIdle();
+            leasePolicy.recover();
+            if (faults.health().needsReview()) {
+                answers.execute(faults.health()::review);
+            }
+        }
+        feeds.review();
+        loadListener.accept(feeds.load());
+        timings.beat(now);
+        startUpkeep();
+        giveBackIfSuspended();
+        slotThreads.ensureAtLeast(line.runLimit());
+        refill();
+    }
+
+    /**
+     * Runs the heartbeat's slower work on one other thread. A round is skipped while the previous one is still running, so
+     * that an overloaded machine does not pile up threads.
+     */
+    private void startUpkeep() {
+        if (!upkeep.isDone()) {
+            return;
+        }
+        List<JobWatcher> watchers = feeds.all().stream()
+                .flatMap(feed -> feed.busyWatcher().stream())
+                .toList();
+        if (usageMeter.isBusy() || !watchers.isEmpty()) {
+            upkeep = answers.submit(() -> {
+                watchers.forEach(watcher -> runLogged(watcher::update));
+                runLogged(usageMeter::meter);
+                runLogged(this::refill);
+            });
+        }
+    }
+
+    private static void runLogged(Runnable periodic) {
         try {
-            DualClockTime moment = DualClockTime.now();
-            long now = moment.nanos();
-            emptyBeats = line.size() == 0 && !runners.mayHaveUsed() ? emptyBeats + 1 : 0;
-            if (emptyBeats > IDLE_AFTER_BEATS && emptyBeats % IDLE_BEAT_DIVISOR != 0) {
-                return;
-            }
-            for (LeasedTask task : line.leasedTasks()) {
-                task.renewIfDue(moment);
-                task.sendOutput();
-                if (task.ranNanos(now) > WATCH_NANOS && task.isUnwatched()) {
-                    task.feed().watch(task);
-                }
-            }
-            if (line.size() > 0) {
-                overdueTasks.wake();
-            }
-            if (now - jobsCheckedAtNanos > JOB_CHECK_NANOS) {
-                jobsCheckedAtNanos = now;
-                feeds.all().forEach(feed -> feed.jobs().check(now, JOB_IDLE_NANOS));
-                runners.evictIdle();
-                leasePolicy.recover();
-                if (faults.health().needsReview()) {
-                    answers.execute(faults.health()::review);
-                }
-            }
-            feeds.review();
-            loadListener.accept(feeds.load());
-            feeds.all().forEach(SpaceTaskFeed::beat);
-            timings.beat(now);
-            if (usageMeter.isBusy()) {
-                answers.execute(usageMeter::meter);
-            }
-            giveBackIfSuspended();
-            slotThreads.ensureAtLeast(line.runLimit());
-            refill();
+            periodic.run();
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "The worker's periodic heartbeat failed; it will be repeated", e);
         }

@@ -105,4 +105,12 @@ class SpaceSelectorTest {
         assertThat(selector.idleSpaces(now)).isEmpty();
         assertThat(selector.idleSpaces(now + 1)).containsExactly(FIRST);
     }
+
+    @Test
+    void idleSpaces_afterASlowHandshake_countOnlyTheTimeSinceThen() {
+        assertThat(after(2 * IDLE_MILLIS, Activity.CONNECTING)).isEqualTo(Action.SERVE);
+        after(IDLE_MILLIS - 1, Activity.IDLE);
+        assertThat(selector.idleSpaces(now)).isEmpty();
+        assertThat(selector.idleSpaces(now + 1)).containsExactly(FIRST);
+    }
 }

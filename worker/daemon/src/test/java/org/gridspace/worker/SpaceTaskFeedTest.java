@@ -334,4 +334,16 @@ class SpaceTaskFeedTest {
         task.release().get();
         assertThat(line.take().entry().subtask).isEqualTo(7);
     }
+
+    @Test
+    void close_justAfterATaskHasArrived_stopsTheTaskAsLost() throws Exception {
+        full = false;
+        write(1);
+        feed.connectIfDue(System.nanoTime());
+        LeasedTask task = line.take();
+
+        feed.close();
+
+        assertThat(task.stopped()).isEqualTo(LeasedTask.StopReason.LOST);
+    }
 }
