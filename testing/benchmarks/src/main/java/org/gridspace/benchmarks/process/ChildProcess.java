@@ -2,6 +2,7 @@ package org.gridspace.benchmarks.process;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.common.DaemonThreads;
 
 /**
  * A child process that receives commands and sends replies as lines of text. The last lines of its other output are
@@ -40,12 +42,10 @@ public final class ChildProcess implements AutoCloseable {
     /** Starts {@code command} with additional environment variables. */
     public static ChildProcess start(String name, List<String> command, Map<String, String> environment)
             throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
         var child = new ChildProcess(name, builder.start());
-        var reader = new Thread(child::read, "gridspace-output-" + name);
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.start("gridspace-output-" + name, child::read);
         return child;
     }
 
@@ -119,8 +119,21 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
+    /** Standard error has its own pipe, because in a shared one a log line could land in the middle of a long reply. */
     private void read() {
-        try (var lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+        Thread errors = DaemonThreads.start("gridspace-errors-" + name, () -> readLines(process.getErrorStream()));
+        try {
+            readLines(process.getInputStream());
+            errors.join(EXIT_TIMEOUT.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            answers.add(ENDED);
+        }
+    }
+
+    private void readLines(InputStream stream) {
+        try (var lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith("@")) {
                     answers.add(line.substring(1));
@@ -130,8 +143,6 @@ public final class ChildProcess implements AutoCloseable {
             }
         } catch (IOException e) {
             recentOutput.add("cannot read the output: " + e);
-        } finally {
-            answers.add(ENDED);
         }
     }
 }

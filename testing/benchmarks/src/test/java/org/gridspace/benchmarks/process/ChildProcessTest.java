@@ -57,4 +57,12 @@ class ChildProcessTest {
                     .hasMessage("shell has exited; last output: one | two");
         }
     }
+
+    @Test
+    void answer_interruptedByALogLine_arrivesWhole() throws Exception {
+        try (ChildProcess child =
+                ChildProcess.start("shell", List.of("sh", "-c", "printf @12; echo log >&2; echo 34"))) {
+            assertThat(child.answer(SOON)).isEqualTo("1234");
+        }
+    }
 }
