@@ -25,10 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the latest description of one service registered with every tracker that it is told of. For each tracker, it
- * makes all calls in order, and registers again until the tracker has the latest description. It uses a thread only while
- * a call is due. River's
- * {@code JoinManager} is unsuitable: it can lose a replacement that arrives during a registration, and it pauses for up
- * to 30 s after a failure. Thread-safe.
+ * makes all calls in order, and registers again until the tracker has the latest description. It uses a thread only
+ * while a call is due. River's {@code JoinManager} is unsuitable: it can lose a replacement that arrives during a
+ * registration, and it pauses for up to 30 s after a failure. Thread-safe.
  */
 final class RegistrationKeeper {
     private static final Logger LOG = System.getLogger(RegistrationKeeper.class.getName());

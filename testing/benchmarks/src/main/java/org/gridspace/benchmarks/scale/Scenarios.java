@@ -145,19 +145,19 @@ final class Scenarios {
 
     /**
      * Each owner submits three times as many tasks as its share can run until the window ends. All jobs are opened first,
-     * because an owner who starts early gets less afterwards.
+     * because an owner who starts early gets less afterwards. For the same reason, the large job's owner does not compete.
      */
     private Map<MeasuredQuantity, Double> tenOwners() throws IOException, InterruptedException {
-        grid.connectOwners(OWNERS);
+        grid.connectOwners(1 + OWNERS);
         grid.setTaskMillis(0);
-        for (int i = 0; i < OWNERS; i++) {
+        for (int i = 1; i <= OWNERS; i++) {
             ask(grid.master(), "open " + owner(i));
         }
         grid.setTaskMillis(taskMillis);
         long joinSeconds = SETTLE_SECONDS + grid.size() / JOINING_NODES_PER_SECOND;
         long shareMillis = SHARE_ROUNDS * taskMillis;
         long tasks = 3 * slots * (TimeUnit.SECONDS.toMillis(joinSeconds) + shareMillis) / taskMillis / OWNERS;
-        for (int i = 0; i < OWNERS; i++) {
+        for (int i = 1; i <= OWNERS; i++) {
             ask(grid.master(), "begin " + owner(i) + " " + tasks);
         }
         TimeUnit.SECONDS.sleep(joinSeconds);
@@ -170,7 +170,7 @@ final class Scenarios {
         requests = grid.requests() - requests;
         List<TaskRun> runs = grid.runs();
 
-        LongSummaryStatistics shares = IntStream.range(0, OWNERS)
+        LongSummaryStatistics shares = IntStream.rangeClosed(1, OWNERS)
                 .mapToLong(i -> runs.stream()
                         .filter(run -> run.owner().equals(owner(i)))
                         .mapToLong(run -> run.millisWithin(fromMillis, toMillis))

@@ -32,13 +32,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedGrid {
     static final int SLOTS = 2;
+
+    /** The number of owners who compete. They have the indexes from 1, and owner 0 runs the large job. */
     static final int OWNERS = 10;
 
     /** The indexes of the addresses: the tracker, then the owners' hosts, then the nodes. */
     static final int TRACKER = 1;
 
     static final int FIRST_HOST = TRACKER + 1;
-    static final int FIRST_NODE = FIRST_HOST + OWNERS;
+    static final int FIRST_NODE = FIRST_HOST + 1 + OWNERS;
 
     private static final String GRID = "bench";
     private static final String TRACKER_NAME = "tracker";
