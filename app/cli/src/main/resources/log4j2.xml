@@ -19,6 +19,8 @@
     <Logger name="org.apache.ratis.server.impl.StateMachineUpdater" level="ERROR"/>
     <!-- Suppress the warning about a missing MAC address, which is normal in containers. -->
     <Logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
+    <!-- Suppress Maven's warning about a host name that does not resolve; it needs the name only for optional locks. -->
+    <Logger name="org.eclipse.aether.internal.impl.synccontext.named.DiscriminatingNameMapper" level="ERROR"/>
     <!-- Suppress the warnings that River's background tasks log during shutdown. -->
     <Logger name="com.sun.jini.thread.TaskManager" level="ERROR"/>
     <Root level="WARN">

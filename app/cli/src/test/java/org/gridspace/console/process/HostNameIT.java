@@ -2,6 +2,7 @@ package org.gridspace.console.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,17 @@ class HostNameIT {
             node.signal("TERM");
             assertThat(node.awaitExit(Launched.LONGEST)).isZero();
             assertThat(node.err()).noneMatch(line -> line.contains("UnknownHostException"));
+        }
+    }
+
+    @Test
+    void mavenResolver_onAMachineWhoseNameDoesNotResolve_printsNoWarning() throws Exception {
+        Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
+        List<String> options =
+                List.of("-Djdk.net.hosts.file=" + hosts, "-Dmaven.repo.local=" + folder.resolve("repository"));
+        try (Launched made = Launched.gridspaceIn(folder, options, "new", "program")) {
+            assertThat(made.awaitExit(Launched.LONGEST)).as("%s", made.err()).isZero();
+            assertThat(made.err()).noneMatch(line -> line.contains("WARN"));
         }
     }
 }
