@@ -48,9 +48,14 @@ final class SimulatedGrid {
     /** Below the ports that the kernel assigns, so that no connection takes it while the tracker is down. */
     private static final int TRACKER_PORT = 14_160;
 
-    private static final int MAX_NODES_PER_PROCESS = 250;
+    /** With more threads in a process, waking one gets expensive, and a collection pauses the nodes for seconds. */
+    private static final int MAX_NODES_PER_PROCESS = 200;
+
     private static final int BASE_HEAP_MEGABYTES = 512;
-    private static final int HEAP_MEGABYTES_PER_NODE = 6;
+
+    /** A node keeps about 3 MB. The limit is far higher, because each space forces a collection if the heap looks full. */
+    private static final int HEAP_MEGABYTES_PER_NODE = 16;
+
     private static final long POLL_MILLIS = 500;
 
     private final int size;
@@ -95,7 +100,7 @@ final class SimulatedGrid {
         return process;
     }
 
-    /** Starts the nodes, and waits until the tracker lists them. */
+    /** Starts the nodes one at a time, so that the running ones keep some CPU time. Waits until the tracker lists all. */
     void startNodes() throws IOException, InterruptedException {
         int count = processesFor(size);
         for (int i = 0; i < count; i++) {
@@ -107,8 +112,6 @@ final class SimulatedGrid {
         baseThreads = ProcessCounters.of(nodes).threads();
         for (int i = 0; i < size; i++) {
             beginNode(nodes.get(i % count), "node-" + i, FIRST_NODE + i, "--slots=" + SLOTS);
-        }
-        for (int i = 0; i < size; i++) {
             nodes.get(i % count).awaitReady(GridProcesses.TIMEOUT);
         }
         awaitListed();
