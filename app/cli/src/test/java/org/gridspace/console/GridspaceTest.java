@@ -148,6 +148,10 @@ class GridspaceTest {
                 Arguments.of(
                         "bench --nodes 50",
                         "gridspace bench: --nodes requires a scale row, as in `gridspace bench scale --nodes 50`"),
+                Arguments.of("bench scale --tasks 0", "gridspace bench: --tasks 0: must be between 1 and 100000"),
+                Arguments.of(
+                        "bench trivial --tasks 5",
+                        "gridspace bench: --tasks requires the row scale-large; for the task rows, use --size"),
                 Arguments.of("bench --size 0", "gridspace bench: --size 0.0: must be greater than 0 and at most 100"),
                 Arguments.of("read a", "gridspace read: missing CLASS"),
                 Arguments.of("read a C x", "gridspace read: 'x' is not of the form field=type:value"),

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.gridspace.benchmarks.grid.TaskBenchmark;
@@ -125,6 +126,13 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
     private List<Integer> nodes = new ArrayList<>();
 
     @Option(
+            names = "--tasks",
+            paramLabel = "N",
+            description = "Number of tasks in the row scale-large, to run the same job on grids of different sizes."
+                    + " Default: at least three for each slot.")
+    private @Nullable Integer largeJobTasks;
+
+    @Option(
             names = "--python",
             paramLabel = "PROGRAM",
             defaultValue = "python3",
@@ -168,6 +176,7 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
         if (!hasScaleRows && !nodes.isEmpty()) {
             throw UsageErrors.of("--nodes requires a scale row, as in `gridspace bench scale --nodes 50`");
         }
+        checkLargeJobTasks();
         int times =
                 rounds != null ? rounds : quick || hasScaleRows ? 1 : against != null ? DEFAULT_PAIRS : DEFAULT_ROUNDS;
         if (times < 1 || times > MAX_ROUNDS) {
@@ -191,8 +200,21 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
         return code(new BenchRun(options, out(), this::progress).run());
     }
 
+    private void checkLargeJobTasks() {
+        if (largeJobTasks == null) {
+            return;
+        }
+        if (!ScaleRow.selectedBy(rows).contains(ScaleRow.LARGE_JOB)) {
+            throw UsageErrors.of("--tasks requires the row scale-large; for the task rows, use --size");
+        }
+        if (largeJobTasks < 1 || largeJobTasks > ScaleOptions.MAX_TASKS) {
+            throw UsageErrors.of("--tasks " + largeJobTasks + ": must be between 1 and " + ScaleOptions.MAX_TASKS);
+        }
+    }
+
     private ScaleOptions scaleOptions() throws IOException {
-        var options = new ScaleOptions(nodes.isEmpty() ? DEFAULT_NODES : nodes, quick, SimulatedNodeMain.class);
+        OptionalInt tasks = largeJobTasks == null ? OptionalInt.empty() : OptionalInt.of(largeJobTasks);
+        var options = new ScaleOptions(nodes.isEmpty() ? DEFAULT_NODES : nodes, tasks, quick, SimulatedNodeMain.class);
         for (int count : options.sizes()) {
             if (count < ScaleOptions.MIN_NODES || count > ScaleOptions.MAX_NODES) {
                 throw UsageErrors.of("--nodes " + count + ": must be between " + ScaleOptions.MIN_NODES + " and "

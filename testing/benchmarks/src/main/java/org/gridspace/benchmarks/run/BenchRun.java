@@ -66,7 +66,7 @@ public final class BenchRun {
         List<ScaleRow> scaleRows = ScaleRow.selectedBy(options.rows());
         if (!scaleRows.isEmpty()) {
             List<PerformanceTarget> scaleTargets = scaleRows.stream()
-                    .flatMap(row -> row.targets(options.nodes().sizes()).stream())
+                    .flatMap(row -> row.targets(options.nodes()).stream())
                     .toList();
             BenchmarkResults measured = new ScaleBenchmark(options.nodes(), progress)
                     .run(scaleRows, options.scale().rounds());

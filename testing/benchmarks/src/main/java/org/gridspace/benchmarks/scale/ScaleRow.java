@@ -81,12 +81,12 @@ public enum ScaleRow {
         return text + ", " + nodes + " nodes";
     }
 
-    /** Returns the targets for the given numbers of nodes, in ascending order. Growth is relative to the first. */
-    public List<PerformanceTarget> targets(List<Integer> sizes) {
+    /** Returns the targets for each number of nodes. Growth is relative to the smallest. */
+    public List<PerformanceTarget> targets(ScaleOptions options) {
         List<PerformanceTarget> targets = new ArrayList<>();
-        int smallest = sizes.get(0);
-        for (int size : sizes) {
-            targets.addAll(limits(work(size)));
+        int smallest = options.sizes().get(0);
+        for (int size : options.sizes()) {
+            targets.addAll(limits(work(size), options.fillsSlots(size)));
             for (MeasuredQuantity figure : size == smallest ? List.<MeasuredQuantity>of() : level) {
                 targets.add(PerformanceTarget.atMostOfOwn(
                         new Metric(work(size), figure),
@@ -98,11 +98,11 @@ public enum ScaleRow {
         return targets;
     }
 
-    private List<PerformanceTarget> limits(String work) {
+    private List<PerformanceTarget> limits(String work, boolean fillsSlots) {
         return switch (this) {
             case IDLE -> List.of();
             case ONE_TASK -> limit(work, MeasuredQuantity.WOKEN_WORKERS, MAX_WOKEN_WORKERS);
-            case LARGE_JOB -> limit(work, MeasuredQuantity.FILL_TIME, MAX_FILL_SECONDS);
+            case LARGE_JOB -> fillsSlots ? limit(work, MeasuredQuantity.FILL_TIME, MAX_FILL_SECONDS) : List.of();
             case TEN_OWNERS -> limit(work, MeasuredQuantity.SHARE_ERROR, MAX_SHARE_ERROR_PERCENT);
             case RESTART -> limit(work, MeasuredQuantity.RECOVERY_TIME, MAX_RECOVERY_SECONDS);
         };

@@ -42,7 +42,7 @@ final class Scenarios {
     private final long settleSeconds;
     private final long windowSeconds;
     private final long taskMillis;
-    private final int tasksPerSlot;
+    private final int largeJobTasks;
 
     Scenarios(SimulatedGrid grid, ScaleOptions options) {
         this.grid = grid;
@@ -51,7 +51,8 @@ final class Scenarios {
         slots = grid.size() * SimulatedGrid.SLOTS;
         settleSeconds = isQuick ? 5 : SETTLE_SECONDS;
         windowSeconds = isQuick ? 20 : 40;
-        tasksPerSlot = (int) Math.max(MIN_TASKS_PER_SLOT, (isQuick ? 8_000 : 24_000) / taskMillis);
+        int tasksPerSlot = (int) Math.max(MIN_TASKS_PER_SLOT, (isQuick ? 8_000 : 24_000) / taskMillis);
+        largeJobTasks = options.largeJobTasks().orElse(tasksPerSlot * slots);
     }
 
     Map<MeasuredQuantity, Double> measure(ScaleRow row) throws IOException, InterruptedException {
@@ -120,15 +121,14 @@ final class Scenarios {
     private Map<MeasuredQuantity, Double> largeJob() throws IOException, InterruptedException {
         warmUp();
         grid.setTaskMillis(taskMillis);
-        int tasks = tasksPerSlot * slots;
         long requests = grid.requests();
         var window = new UsageWindow(grid);
         long startMillis = System.currentTimeMillis();
-        long endMillis = Long.parseLong(ask(grid.master(), "run " + owner(0) + " " + tasks));
+        long endMillis = Long.parseLong(ask(grid.master(), "run " + owner(0) + " " + largeJobTasks));
         Usage usage = window.end();
         Map<MeasuredQuantity, Double> figures = perNode(usage);
-        figures.put(MeasuredQuantity.TASK_REQUESTS, (double) (grid.requests() - requests) / tasks);
-        figures.put(MeasuredQuantity.TASK_BYTES, (double) usage.bytes() / tasks);
+        figures.put(MeasuredQuantity.TASK_REQUESTS, (double) (grid.requests() - requests) / largeJobTasks);
+        figures.put(MeasuredQuantity.TASK_BYTES, (double) usage.bytes() / largeJobTasks);
         List<TaskRun> runs = grid.runs();
         figures.put(MeasuredQuantity.BUSY, busyPercent(runs, startMillis, endMillis));
         TaskRun.firstTimeWith((long) Math.ceil(FILLED_SHARE * slots), runs)
