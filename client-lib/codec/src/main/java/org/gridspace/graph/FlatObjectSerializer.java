@@ -87,7 +87,7 @@ public final class FlatObjectSerializer {
 
     /** Returns whether a graph would copy the instances of a class field by field, and call no other method for it. */
     private static boolean isPlain(Class<?> type) {
-        if (type.getSuperclass() != Object.class && !type.isRecord() || TaskRandomSeeder.mayReseed(type)) {
+        if (type.getSuperclass() != Object.class && !type.isRecord() || TaskRandomSeeder.isGenerator(type)) {
             return false;
         }
         ClassLayout layout = ClassLayout.of(type);

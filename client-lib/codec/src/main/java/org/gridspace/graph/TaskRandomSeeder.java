@@ -1,5 +1,6 @@
 package org.gridspace.graph;
 
+import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.security.SecureRandom;
 import java.util.Random;
@@ -7,13 +8,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reseeds the random number generators that tasks capture. All tasks of a job receive copies of the same generator and
- * would otherwise draw the same numbers, so each copy is reseeded from the original's state and the task number. With a
- * fixed seed, the tasks draw the same numbers in every run, and the first task draws the numbers that a local thread
- * would. Stateless.
+ * Recognizes random number generators, and reseeds their copies. Tasks that share a generator would otherwise draw the
+ * same numbers, so each copy is moved to a numbered <em>stream</em>, which depends only on that number and on the
+ * generator's state. Stream 0 is the generator's own sequence. Stateless.
  */
 public final class TaskRandomSeeder {
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
@@ -24,32 +23,68 @@ public final class TaskRandomSeeder {
      */
     private static final Set<String> GENERATOR_PACKAGES = Set.of("jdk.random", "jdk.internal.random");
 
+    private static final ClassValue<Boolean> IS_GENERATOR = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            if (RandomGenerator.class.isAssignableFrom(type)) {
+                return !SecureRandom.class.isAssignableFrom(type) && type != ThreadLocalRandom.class;
+            }
+            return !type.isArray()
+                    && !type.isHidden()
+                    && !ClassLayout.isJdk(type)
+                    && (has(type, "nextDouble", double.class)
+                            || has(type, "nextLong", long.class)
+                            || has(type, "nextInt", int.class))
+                    && !has(type, "hasNext", boolean.class);
+        }
+    };
+
     private TaskRandomSeeder() {}
 
-    /** Returns whether the numbers that a task draws from an object of the class may depend on the task's number. */
-    public static boolean mayReseed(Class<?> type) {
-        return RandomGenerator.class.isAssignableFrom(type)
-                && !SecureRandom.class.isAssignableFrom(type)
-                && type != ThreadLocalRandom.class;
+    /**
+     * Returns whether copies of an object of the class would yield the same random numbers. Libraries have no common
+     * interface for generators, but their methods have the JDK's names.
+     */
+    public static boolean isGenerator(Class<?> type) {
+        return IS_GENERATOR.get(type);
     }
 
-    /**
-     * Returns the object that a task receives for a deserialized object: a reseeded generator, or else the object
-     * itself.
-     *
-     * @param task the number of the task within its job
-     */
-    public static @Nullable Object forTask(@Nullable Object read, long task) {
-        if (task == 0 || !(read instanceof RandomGenerator source) || !mayReseed(read.getClass())) {
-            return read;
-        } else if (read instanceof Random random) {
-            random.setSeed(seed(random.nextLong(), task));
-            return random;
-        } else if (read instanceof SplittableRandom splittable) {
-            return new SplittableRandom(seed(splittable.nextLong(), task));
+    /** Looks for a method without reflection, which would load the types of all other methods. */
+    private static boolean has(Class<?> type, String method, Class<?> result) {
+        try {
+            var unused = UnsafeAccess.TrustedLookup.ALL.findVirtual(type, method, MethodType.methodType(result));
+            return true;
+        } catch (ReflectiveOperationException | LinkageError e) {
+            return false;
         }
-        boolean isOfJdk = GENERATOR_PACKAGES.contains(read.getClass().getPackageName());
-        return isOfJdk ? newGenerator(read.getClass(), seed(source.nextLong(), task)) : read;
+    }
+
+    /** Returns whether the class is a generator that {@link #reseed} accepts. */
+    public static boolean mayReseed(Class<?> type) {
+        return (Random.class.isAssignableFrom(type)
+                        || type == SplittableRandom.class
+                        || GENERATOR_PACKAGES.contains(type.getPackageName()))
+                && isGenerator(type);
+    }
+
+    /** Moves a generator to a stream. The generator is changed in place, because other objects refer to it. */
+    public static void reseed(RandomGenerator generator, long stream) throws IOException {
+        if (stream == 0) {
+            return;
+        }
+        long seed = seed(generator.nextLong(), stream);
+        if (generator instanceof Random random) {
+            random.setSeed(seed);
+            return;
+        }
+        Object seeded = newGenerator(generator.getClass(), seed);
+        MemoryLayout layout = MemoryLayout.of(generator.getClass());
+        for (SerializedField field : layout.numbers) {
+            UnsafeAccess.setNumber(generator, field.offset(), field.type(), field.numberOf(seeded));
+        }
+        for (SerializedField field : layout.references) {
+            field.set(generator, field.get(seeded));
+        }
     }
 
     /**
@@ -67,9 +102,9 @@ public final class TaskRandomSeeder {
         }
     }
 
-    /** Derives a seed with the SplitMix64 finalizer, so that consecutive tasks get unrelated seeds. */
-    private static long seed(long drawn, long task) {
-        long mixed = drawn + (task + 1) * GOLDEN_GAMMA;
+    /** Derives a seed with the SplitMix64 finalizer, so that consecutive streams get unrelated seeds. */
+    private static long seed(long drawn, long stream) {
+        long mixed = drawn + (stream + 1) * GOLDEN_GAMMA;
         mixed = (mixed ^ mixed >>> 30) * 0xBF58476D1CE4E5B9L;
         mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;
         return mixed ^ mixed >>> 31;

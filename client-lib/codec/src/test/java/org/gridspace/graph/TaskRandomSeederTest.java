@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,19 +22,15 @@ class TaskRandomSeederTest {
     }
 
     private static long first(byte[] source, long task) throws IOException, ClassNotFoundException {
-        ReadHooks own = new ReadHooks() {
-            @Override
-            public @Nullable Object resolve(Object read) {
-                return TaskRandomSeeder.forTask(read, task);
-            }
-        };
-        var copy = (RandomGenerator) ObjectGraph.read(source, TaskRandomSeederTest.class.getClassLoader(), own);
-        return copy == null ? 0 : copy.nextLong();
+        var copy = (RandomGenerator)
+                ObjectGraph.read(source, TaskRandomSeederTest.class.getClassLoader(), ReadHooks.TRUSTING);
+        TaskRandomSeeder.reseed(copy, task);
+        return copy.nextLong();
     }
 
     @ParameterizedTest
     @MethodSource("sources")
-    void forTask_ofManyTasks_drawsOtherNumbersInEach(RandomGenerator source) throws Exception {
+    void reseed_ofManyTasks_drawsOtherNumbersInEach(RandomGenerator source) throws Exception {
         byte[] bytes = ObjectGraph.write(source, WriteHooks.PLAIN);
         Set<Long> drawn = new HashSet<>();
 
@@ -48,7 +43,7 @@ class TaskRandomSeederTest {
 
     @ParameterizedTest
     @MethodSource("sources")
-    void forTask_ofTheFirstTask_drawsWhatAThreadWould(RandomGenerator source) throws Exception {
+    void reseed_ofTheFirstTask_drawsWhatAThreadWould(RandomGenerator source) throws Exception {
         byte[] bytes = ObjectGraph.write(source, WriteHooks.PLAIN);
 
         assertThat(first(bytes, 0)).isEqualTo(source.nextLong());
@@ -56,7 +51,7 @@ class TaskRandomSeederTest {
 
     @ParameterizedTest
     @MethodSource("sources")
-    void forTask_ofTheSameTaskAgain_drawsTheSame(RandomGenerator source) throws Exception {
+    void reseed_ofTheSameTaskAgain_drawsTheSame(RandomGenerator source) throws Exception {
         byte[] bytes = ObjectGraph.write(source, WriteHooks.PLAIN);
 
         assertThat(first(bytes, 7)).isEqualTo(first(bytes, 7));

@@ -9,25 +9,40 @@ import org.gridspace.travel.batch.PackedValues;
  * @param all the values, of which the slice covers {@code count}, starting at {@code offset}
  * @param bytesEach the estimated serialized size of one element
  * @param maxBatch the most elements that one batch may take from this slice
- * @param isRetry whether the slice is one element that has thrown an exception in a larger batch
+ * @param failures the number of failed attempts with these elements
+ * @param number identifies the slice among those whose results count. The slices of the source are numbered from 0, and
+ *     their parts have negative numbers
  */
 record ElementSlice(
-        long index, PackedValues all, int offset, int count, long bytesEach, int maxBatch, boolean isRetry) {
+        long index, PackedValues all, int offset, int count, long bytesEach, int maxBatch, int failures, long number) {
     PackedValues values() {
         return all.slice(offset, offset + count);
     }
 
+    /** Returns the position after the last element. */
+    long end() {
+        return index + count;
+    }
+
     /** Returns the elements from {@code from}, inclusive, to {@code to}, exclusive, counted within this slice. */
     ElementSlice part(int from, int to) {
-        return new ElementSlice(index + from, all, offset + from, to - from, bytesEach, maxBatch, isRetry);
+        return to - from == count
+                ? this
+                : new ElementSlice(
+                        index + from, all, offset + from, to - from, bytesEach, maxBatch, 0, ~(index + from));
     }
 
     ElementSlice inBatchesOf(int most) {
-        return new ElementSlice(index, all, offset, count, bytesEach, most, isRetry);
+        return new ElementSlice(index, all, offset, count, bytesEach, most, failures, number);
     }
 
-    /** Returns the retry of the element at the given position in the source. */
-    ElementSlice retryOf(long element) {
-        return new ElementSlice(element, all, offset + (int) (element - index), 1, bytesEach, 1, true);
+    ElementSlice afterFailures(int attempts) {
+        return new ElementSlice(index, all, offset, count, bytesEach, maxBatch, attempts, number);
+    }
+
+    /** Returns the element at the given position in the source. */
+    ElementSlice element(long position) {
+        int from = (int) (position - index);
+        return part(from, from + 1);
     }
 }

@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.gridspace.code.CodeJar;
 import org.gridspace.code.JobFiles;
@@ -148,8 +149,9 @@ final class JobEntryWriter {
      *
      * @throws IllegalArgumentException if the task cannot be serialized
      */
-    PackedTask pack(Object task, TaskFuture<?> future, CapturedValueStore captured) {
-        return warnings.whileSending(() -> session.packer().pack(task, future.program(), resources(future), captured));
+    PackedTask pack(Object task, TaskFuture<?> future, CapturedValueStore captured, ToLongFunction<Object> streams) {
+        return warnings.whileSending(
+                () -> session.packer().pack(task, future.program(), resources(future), captured, streams));
     }
 
     /**

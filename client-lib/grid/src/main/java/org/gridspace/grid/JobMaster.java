@@ -10,6 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.code.PackedTask;
@@ -172,10 +173,11 @@ final class JobMaster {
     /**
      * Serializes a task and sends it to the space. During an outage, the task is sent when the space is back.
      *
+     * @param streams returns the stream for each of the task's random number generators
      * @throws IllegalArgumentException if the task cannot be serialized or is too large
      * @throws RejectedExecutionException after {@link #shutdown}, or if the space is lost
      */
-    void submit(TaskFuture<?> future) {
+    void submit(TaskFuture<?> future, ToLongFunction<Object> streams) {
         lifecycle.requireOpen();
         Object task = future.body();
         if (task == null) {
@@ -188,7 +190,7 @@ final class JobMaster {
             PackedTask packed = Uploads.run(() -> heap.pack(future, mentions, shared -> {
                 CapturedValueStore captured = sender.captured(shared);
                 end(last.getAndSet(captured));
-                return sender.pack(task, future, captured);
+                return sender.pack(task, future, captured, streams);
             }));
             submit(future, packed, Objects.requireNonNull(last.get()), mentions);
             sent = true;
@@ -241,7 +243,7 @@ final class JobMaster {
             state.onStatefulTask();
         }
         session.onCode().accept(packed.code().sha256(), future.loader());
-        future.setHoldsRandom(packed.holdsRandom());
+
         SubmittedTask submitted = lifecycle.admit(future);
         submitted.retain(packed.code(), captured, mentions);
         boolean sent = false;

@@ -49,6 +49,17 @@ final class MapBatchSizer {
         return (int) Math.max(1, Math.min(MAX_REPRODUCIBLE_SIZE, index / REPRODUCIBLE_DIVISOR));
     }
 
+    /** The batch of {@linkplain #reproducibleSize reproducible size} that has the given number and ends before an index. */
+    record ReproducibleBatch(long number, long end) {
+        static ReproducibleBatch containing(long index) {
+            var batch = new ReproducibleBatch(0, 1);
+            while (batch.end <= index) {
+                batch = new ReproducibleBatch(batch.number + 1, batch.end + reproducibleSize(batch.end));
+            }
+            return batch;
+        }
+    }
+
     /** Returns the time after which a batch stops and returns what it has. */
     long limitNanos() {
         return LIMIT_FACTOR * targetNanos;

@@ -4,8 +4,9 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.gridspace.travel.batch.PackedValues;
 import org.jspecify.annotations.Nullable;
 
@@ -20,17 +21,20 @@ final class MapInputSource {
     private static final int CLOCK_PERIOD = 64;
 
     private final Spliterator<?> source;
-    private final ToLongFunction<@Nullable Object> sizes;
+    private final boolean measures;
+    private ElementSizeEstimator sizes = new ElementSizeEstimator();
+    private Spliterator<?> unread = Spliterators.emptySpliterator();
+    private long nextNumber;
     private final Queue<ElementSlice> returned = new PriorityQueue<>(Comparator.comparingLong(ElementSlice::index));
     private long returnedCount;
     private long total;
     private long read;
     private boolean isExhausted;
 
-    /** @param sizes estimates the serialized size of an element */
-    MapInputSource(Spliterator<?> source, ToLongFunction<@Nullable Object> sizes) {
+    /** @param measures whether the serialized size of the elements matters */
+    MapInputSource(Spliterator<?> source, boolean measures) {
         this.source = source;
-        this.sizes = sizes;
+        this.measures = measures;
         this.total = source.getExactSizeIfKnown();
     }
 
@@ -63,6 +67,14 @@ final class MapInputSource {
         }
     }
 
+    /** Takes back the slice that was read last, as if it had not been read, and gives the next slice the given number. */
+    void unread(ElementSlice slice, long number) {
+        unread = IntStream.range(0, slice.count()).mapToObj(slice.values()::get).spliterator();
+        sizes = new ElementSizeEstimator();
+        read = slice.index();
+        nextNumber = number;
+    }
+
     /**
      * Returns at most {@code count} elements, or null if none are left.
      *
@@ -73,7 +85,7 @@ final class MapInputSource {
     ElementSlice next(int count, long maxBytes, boolean mayHurry) {
         ElementSlice again = returned.poll();
         if (again == null) {
-            return isExhausted ? null : read(count, maxBytes, mayHurry);
+            return read(count, maxBytes, mayHurry);
         }
         returnedCount -= again.count();
         int taken = Math.min(again.count(), Math.min(count, again.maxBatch()));
@@ -86,7 +98,7 @@ final class MapInputSource {
         long startNanos = System.nanoTime();
         int size = 0;
         while (size < count && batch.bytes() < maxBytes) {
-            if (!source.tryAdvance(batch)) {
+            if (!unread.tryAdvance(batch) && (isExhausted || !source.tryAdvance(batch))) {
                 isExhausted = true;
                 total = read + size;
                 break;
@@ -101,7 +113,7 @@ final class MapInputSource {
         read += size;
         return size == 0
                 ? null
-                : new ElementSlice(index, batch.values.build(), 0, size, batch.bytes() / size, size, false);
+                : new ElementSlice(index, batch.values.build(), 0, size, batch.bytes() / size, size, 0, nextNumber++);
     }
 
     private final class Collector implements Consumer<@Nullable Object> {
@@ -111,7 +123,7 @@ final class MapInputSource {
         @Override
         public void accept(@Nullable Object element) {
             values.add(element);
-            bytes += values.isRange() ? Long.BYTES : sizes.applyAsLong(element);
+            bytes += values.isRange() || !measures ? Long.BYTES : sizes.bytesOf(element);
         }
 
         long bytes() {

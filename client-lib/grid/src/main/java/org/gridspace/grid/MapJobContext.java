@@ -1,6 +1,7 @@
 package org.gridspace.grid;
 
 import java.util.function.IntSupplier;
+import java.util.function.ToLongFunction;
 import org.gridspace.job.Scheduling;
 import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +25,19 @@ record MapJobContext(
     /** Submits a batch as a task. */
     @FunctionalInterface
     interface Submitter {
-        /** @param maxRetries the most times that the task may be retried, whatever the job's options allow */
-        GridFuture<@Nullable Object> submit(MapBatch batch, int maxRetries);
+        /**
+         * @param maxRetries the most times that the task may be retried, whatever the job's options allow
+         * @param streams returns the stream for each of the batch's random number generators
+         */
+        GridFuture<@Nullable Object> submit(MapBatch batch, int maxRetries, ToLongFunction<Object> streams);
     }
 
     /** Returns a target that needs nothing but the public methods of the executor. */
     static MapJobContext of(GridExecutor pool) {
         return new MapJobContext(
-                (batch, maxRetries) -> pool.submit(batch), Scheduling.STANDARD, StatusLine.onStandardError(), false);
+                (batch, maxRetries, streams) -> pool.submit(batch),
+                Scheduling.STANDARD,
+                StatusLine.onStandardError(),
+                false);
     }
 }

@@ -1,7 +1,10 @@
 package org.gridspace.grid;
 
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Spliterator;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import org.gridspace.failure.GridException;
@@ -41,8 +44,13 @@ final class MapRun implements AutoCloseable {
     /** Whether each task returns the result of one element as it is, for the job's own comparison of results. */
     private final boolean isBare;
 
-    /** Whether batch boundaries must not depend on time, because random numbers or the votes of workers do. */
-    private boolean isReproducible;
+    private final MapGenerators generators = new MapGenerators();
+
+    /** The number of exceptions of the elements whose whole batches are being repeated, by index. */
+    private final NavigableMap<Long, Integer> exceptions = new TreeMap<>();
+
+    /** The end of the first batch of reproducible size, if earlier batches had other sizes. */
+    private long firstReproducibleEnd;
 
     private long failedIndex = Long.MAX_VALUE;
     private long resultBytesEach;
@@ -54,8 +62,8 @@ final class MapRun implements AutoCloseable {
     MapRun(MapJobContext target, MapPlan plan, Spliterator<?> elements) {
         this.target = target;
         this.plan = plan;
-        var sizes = new ElementSizeEstimator();
-        this.source = new MapInputSource(elements, target.serializes() ? sizes::bytesOf : element -> Long.BYTES);
+
+        this.source = new MapInputSource(elements, target.serializes());
         this.sizer = new MapBatchSizer(target.scheduling().deadline(), waitedAtNanos);
         this.window =
                 plan.delivery().isStream() && target.serializes() ? MapWindow.ofStream(maxBytes) : new MapWindow();
@@ -63,7 +71,6 @@ final class MapRun implements AutoCloseable {
         this.progress = new ProgressReporter(plan.progress(), target.line());
         this.hasQuorum = target.scheduling().needs().quorum() > 1;
         this.isBare = hasQuorum && target.scheduling().same() != null;
-        this.isReproducible = hasQuorum;
     }
 
     /**
@@ -132,7 +139,13 @@ final class MapRun implements AutoCloseable {
             if (slice == null) {
                 return false;
             }
-            submit(slice);
+            try {
+                submit(slice);
+            } catch (MapGenerators.NeedsFixedBatches e) {
+                var first = MapBatchSizer.ReproducibleBatch.containing(slice.index());
+                firstReproducibleEnd = first.end();
+                source.unread(slice, first.number());
+            }
             if (System.nanoTime() - startNanos > ProgressReporter.PERIOD_NANOS) {
                 return true;
             }
@@ -152,8 +165,9 @@ final class MapRun implements AutoCloseable {
                 && (!plan.delivery().isStream() || parts.size() < HELD_WINDOWS * window.size());
     }
 
+    /** Returns whether batch boundaries may depend on time. Random numbers and the votes of workers depend on them. */
     private boolean isAdaptive() {
-        return plan.batchSize() == 0 && !isReproducible;
+        return plan.batchSize() == 0 && !hasQuorum && !generators.areFound();
     }
 
     private int nextSize() {
@@ -161,13 +175,16 @@ final class MapRun implements AutoCloseable {
             return 1;
         } else if (plan.batchSize() > 0) {
             return plan.batchSize();
+        } else if (isAdaptive()) {
+            return sizer.next(source.remaining(), window.size());
         }
-        return isReproducible
-                ? MapBatchSizer.reproducibleSize(source.nextIndex())
-                : sizer.next(source.remaining(), window.size());
+        long index = source.nextIndex();
+        return index < firstReproducibleEnd
+                ? (int) Math.min(MapBatchSizer.MAX_SIZE, firstReproducibleEnd - index)
+                : MapBatchSizer.reproducibleSize(index);
     }
 
-    /** Submits a batch. A single element fails and is retried like any task; a larger batch is never retried whole. */
+    /** Submits a batch. A single element fails and is retried like any task; the failures of a larger batch come back here. */
     private void submit(ElementSlice slice) {
         int retries = target.scheduling().retries();
         boolean isSingle = slice.count() == 1;
@@ -178,9 +195,11 @@ final class MapRun implements AutoCloseable {
                 | (isBare ? MapBatch.BARE : 0);
         var batch = new MapBatch(plan.function(), plan.reducer(), slice.values(), options, sizer.limitNanos());
         long submittedNanos = System.nanoTime();
-        GridFuture<@Nullable Object> future =
-                target.submitter().submit(batch, isSingle ? retries - (slice.isRetry() ? 1 : 0) : 0);
-        isReproducible |= future instanceof TaskFuture<?> task && task.holdsRandom();
+        GridFuture<@Nullable Object> future = target.submitter()
+                .submit(
+                        batch,
+                        isSingle ? retries - slice.failures() : 0,
+                        generators.streamsOf(slice, isAdaptive() && slice.number() >= 0));
         long bytesEach = slice.bytesEach() + (plan.delivery().isStream() ? resultBytesEach : 0);
         running.add(slice, future, slice.count() * bytesEach, submittedNanos);
     }
@@ -218,16 +237,34 @@ final class MapRun implements AutoCloseable {
         resultBytesEach = growingBytes / reply.count();
         sizer.onFinished(reply.count(), ranNanos, growingBytes, batch.submittedNanos(), System.nanoTime());
         window.onFinished(ranNanos, batch.roundTripNanos(), waitedAtNanos - batch.submittedNanos() > 0);
+        int retries = slice.count() > 1 ? target.scheduling().retries() : 0;
+        List<Part> failed =
+                reply.parts().stream().filter(part -> part.failure() != null).toList();
+        failed.forEach(part -> exceptions.merge(part.index(), 1, Integer::sum));
+        if (!failed.isEmpty() && repeatWhole(slice, retries)) {
+            return;
+        }
         source.putBack(slice.part(reply.count(), slice.count()));
         for (Part part : reply.parts()) {
-            if (part.failure() != null
-                    && slice.count() > 1
-                    && target.scheduling().retries() > 0) {
-                source.putBack(slice.retryOf(part.index()));
+            int thrown = exceptions.getOrDefault(part.index(), 0);
+            if (part.failure() != null && thrown <= retries) {
+                source.putBack(slice.element(part.index()).afterFailures(thrown));
             } else {
                 finish(part, batch.resultBytes() / reply.parts().size());
             }
         }
+        exceptions.subMap(slice.index(), slice.end()).clear();
+    }
+
+    /** Repeats a failed batch whose parts would draw other random numbers. Returns whether it has done so. */
+    private boolean repeatWhole(ElementSlice slice, int maxRepetitions) {
+        boolean repeats = slice.number() >= 0
+                && slice.failures() < maxRepetitions
+                && generators.mayBeShared(slice.count() == source.total());
+        if (repeats) {
+            source.putBack(slice.afterFailures(slice.failures() + 1));
+        }
+        return repeats;
     }
 
     private void onFailed(Finished batch, Throwable failure) {
@@ -240,7 +277,9 @@ final class MapRun implements AutoCloseable {
             throw (GridException) failure;
         } else if (slice.count() > 1) {
             sizer.onFailed(slice.count(), System.nanoTime());
-            source.putBack(slice.inBatchesOf((slice.count() + SPLIT - 1) / SPLIT));
+            if (!repeatWhole(slice, Math.max(1, target.scheduling().retries()))) {
+                source.putBack(slice.inBatchesOf((slice.count() + SPLIT - 1) / SPLIT));
+            }
             return;
         }
         boolean hasDied = isOfGrid

@@ -106,10 +106,7 @@ final class ResultReader {
         switch (kind.get()) {
             case RETURNED -> returned(future, result, isTrusted);
             case THREW -> future.fail(NetworkAdvice.addTo(thrown(future, result, isTrusted)));
-            case NOT_LOADABLE ->
-                future.fail(new TaskFailed("the worker cannot load " + text(result.className) + ": "
-                        + text(result.message) + " (a task can use only classes on the program's class path; classes"
-                        + " generated at run time are not sent to workers)"));
+            case NOT_LOADABLE -> future.fail(notLoadable(result));
             case DIED ->
                 future.fail(new TaskFailed(
                         text(result.message),
@@ -263,5 +260,13 @@ final class ResultReader {
 
     private static String text(@Nullable String message) {
         return message == null ? "the worker gave no reason" : DeathCertificate.cleaned(message, MAX_MESSAGE);
+    }
+
+    private static TaskFailed notLoadable(ResultEntry result) {
+        String reason = text(result.className).startsWith("org.gridspace.travel.")
+                ? "the worker runs an older release than this program; upgrade the grid's services first"
+                : "a task can use only classes on the program's class path; classes generated at run time are not sent to workers";
+        return new TaskFailed(
+                "the worker cannot load " + text(result.className) + ": " + text(result.message) + " (" + reason + ")");
     }
 }

@@ -15,8 +15,10 @@ import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.code.GeneratorUse;
 import org.gridspace.failure.GridException;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridFunction;
@@ -110,8 +112,8 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     @Override
     public <T extends @Nullable Object, R extends @Nullable Object> Mapping<R> map(
             Stream<T> elements, GridFunction<? super T, ? extends R> function) {
-        MapJobContext target =
-                master.mapTarget((batch, maxRetries) -> send(future(batch).withMaxRetries(maxRetries)));
+        MapJobContext target = master.mapTarget(
+                (batch, maxRetries, streams) -> send(future(batch).withMaxRetries(maxRetries), streams));
         return new LazyMapping<>(target, elements, function);
     }
 
@@ -241,8 +243,12 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     }
 
     private <T extends @Nullable Object> TaskFuture<T> send(TaskFuture<T> task) {
+        return send(task, new GeneratorUse()::streamOfTask);
+    }
+
+    private <T extends @Nullable Object> TaskFuture<T> send(TaskFuture<T> task, ToLongFunction<Object> streams) {
         try {
-            master.submit(task);
+            master.submit(task, streams);
         } catch (IllegalArgumentException e) {
             Object body = task.body();
             throw body == null

@@ -51,7 +51,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
     private volatile boolean local;
     private volatile boolean isAwaited;
     private int maxRetries = Integer.MAX_VALUE; // set before the task is submitted
-    private boolean holdsRandom; // confined to the submitting thread
+
     private long resultBytes; // set before the future is completed, as is the next field
     private @Nullable String resultKind;
     private volatile int number = -1;
@@ -186,15 +186,6 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
 
     int maxRetries() {
         return maxRetries;
-    }
-
-    void setHoldsRandom(boolean holds) {
-        holdsRandom = holds;
-    }
-
-    /** Returns whether the submitted task holds a random number generator that is reseeded by task number. */
-    boolean holdsRandom() {
-        return holdsRandom;
     }
 
     /** Records the kind and the serialized size of the worker's result with which this future is about to be completed. */

@@ -26,6 +26,7 @@ import org.gridspace.travel.LibrarySetting;
 import org.gridspace.travel.ProgramEnvironment;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.WithheldNames;
+import org.gridspace.travel.value.GeneratorCopies;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -250,6 +251,7 @@ final class TaskOutputCollector {
         return (line.startsWith(WithheldNames.NOTICE)
                         || line.startsWith(ProgramEnvironment.NOT_APPLIED)
                         || line.startsWith(LibrarySetting.WARNING)
+                        || line.startsWith(GeneratorCopies.WARNING)
                         || line.startsWith(TaskEnvelope.CHANGE_WARNING))
                 && (notices.size() < MAX_NOTICES ? !notices.add(line.hashCode()) : notices.contains(line.hashCode()));
     }

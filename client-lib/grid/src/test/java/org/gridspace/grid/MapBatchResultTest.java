@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class MapBatchResultTest {
     private final ElementSlice slice = Objects.requireNonNull(
-            new MapInputSource(LongStream.range(0, 5).boxed().spliterator(), element -> 8).next(5, 100, false));
+            new MapInputSource(LongStream.range(0, 5).boxed().spliterator(), false).next(5, 100, false));
 
     private MapBatchResult run(GridFunction<Long, ?> function, int options, long limitNanos) throws Exception {
         Object result = new MapBatch(function, null, slice.values(), options, limitNanos).call();

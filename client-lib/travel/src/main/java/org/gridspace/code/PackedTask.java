@@ -12,7 +12,6 @@ import java.util.Set;
  * @param usesSpaceState whether the task uses shared objects, locks or entries, which are lost with their space
  * @param libraryClasses the names of the library classes of which the task holds instances; these classes are allowed in
  *     its result, even from an untrusted worker
- * @param holdsRandom whether the task holds a random number generator that is reseeded by task number
  */
 public record PackedTask(
         byte[] bytes,
@@ -20,8 +19,7 @@ public record PackedTask(
         int java,
         boolean usesSharedObjects,
         boolean usesSpaceState,
-        Set<String> libraryClasses,
-        boolean holdsRandom) {
+        Set<String> libraryClasses) {
     @Override
     public String toString() {
         return "PackedTask[" + bytes.length + " bytes, " + code + "]";

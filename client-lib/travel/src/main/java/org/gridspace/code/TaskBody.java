@@ -5,16 +5,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.gridspace.graph.CannotTravel;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.batch.MapBatch;
+import org.gridspace.travel.value.GeneratorStreams;
 import org.jspecify.annotations.Nullable;
 
 /** The serialized {@linkplain TaskEnvelope#body body} of one task, without its large values. Confined to one thread. */
 final class TaskBody {
     private final Object task;
-    private final @Nullable Object[] root;
+    private @Nullable Object[] root;
     private final BlobStore blobs;
     private Supplier<TaskWriteHooks> newHooks;
     private TaskWriteHooks hooks;
@@ -86,6 +89,28 @@ final class TaskBody {
             throw unsendable(e);
         }
         bytes = out.isExceeded ? null : out.toByteArray();
+    }
+
+    /** Serializes the task again with the streams of its random number generators, if it has any. */
+    void assignStreams(ToLongFunction<Object> streams) {
+        if (hooks.generators().isEmpty()) {
+            return;
+        }
+        Object[] shared = hooks.generators().stream()
+                .filter(each -> streams.applyAsLong(each) != 0)
+                .toArray();
+        @Nullable
+        Object[] longer = {
+            null,
+            null,
+            new String[0],
+            new String[0],
+            new GeneratorStreams(shared, Stream.of(shared).mapToLong(streams).toArray())
+        };
+        System.arraycopy(root, 0, longer, 0, root.length);
+        root = longer;
+        hooks = newHooks.get();
+        write();
     }
 
     private IllegalArgumentException unsendable(IOException e) {

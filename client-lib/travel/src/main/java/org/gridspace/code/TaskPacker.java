@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.FlatObjectSerializer;
@@ -93,6 +94,11 @@ public final class TaskPacker {
         return pack(task, program, properties -> resources, blobs);
     }
 
+    /** Serializes a task that counts as one further use of its random number generators. */
+    public PackedTask pack(Object task, Class<?> program, JobFiles job, BlobStore blobs) {
+        return pack(task, program, job, blobs, new GeneratorUse()::streamOfTask);
+    }
+
     /**
      * Serializes a task.
      *
@@ -100,14 +106,16 @@ public final class TaskPacker {
      * @param program any class of the program; it determines which other classes belong to the program
      * @param job supplies the job's resources and the class path list
      * @param blobs stores values that are too large to send with every task
+     * @param streams returns the stream for each of the task's random number generators; see {@link GeneratorUse}
      * @throws IllegalArgumentException if a value that the task holds or uses cannot be serialized; the message names
      *     the value
      * @throws IllegalStateException if this Java runtime cannot copy objects
      */
-    public PackedTask pack(Object task, Class<?> program, JobFiles job, BlobStore blobs) {
+    public PackedTask pack(
+            Object task, Class<?> program, JobFiles job, BlobStore blobs, ToLongFunction<Object> streams) {
         LastTask previous = last.get(program);
         PackedTask packed = previous == null ? null : packFlat(task, program, job, previous);
-        return packed == null ? packGraph(task, program, job, blobs, previous) : packed;
+        return packed == null ? packGraph(task, program, job, blobs, streams, previous) : packed;
     }
 
     /** Serializes a task whose classes are known to be those of the previous task, or returns null. */
@@ -129,17 +137,16 @@ public final class TaskPacker {
         byte[] bytes = new TaskEnvelope(settings.encoded(), values.constant(), body, false).toByteArray();
         CodeJar jar = kind.jar(job.files(settings.properties()));
         return new PackedTask(
-                bytes,
-                jar,
-                kind.java(),
-                kind.usesSharedObjects(),
-                kind.usesSpaceState(),
-                previous.libraryClasses(),
-                false);
+                bytes, jar, kind.java(), kind.usesSharedObjects(), kind.usesSpaceState(), previous.libraryClasses());
     }
 
     private PackedTask packGraph(
-            Object task, Class<?> program, JobFiles job, BlobStore blobs, @Nullable LastTask previous) {
+            Object task,
+            Class<?> program,
+            JobFiles job,
+            BlobStore blobs,
+            ToLongFunction<Object> streams,
+            @Nullable LastTask previous) {
         ObjectGraph.requireSupported();
         ClassShippingRules rules = ClassShippingRules.forTaskClass(program);
         Object function = MapBatch.functionOf(task);
@@ -179,6 +186,7 @@ public final class TaskPacker {
                 TaskEnvironment.Snapshot settings =
                         kind.environment().current(program, job.listedProperties(), areWorkersLocal);
                 CodeJar jar = kind.jar(job.files(settings.properties()));
+                body.assignStreams(streams);
                 byte[] bytes =
                         body.toEnvelope(settings.encoded(), values.constant()).toByteArray();
                 return new PackedTask(
@@ -187,8 +195,7 @@ public final class TaskPacker {
                         kind.java(),
                         kind.usesSharedObjects(),
                         kind.usesSpaceState(),
-                        graph.libraryClasses(),
-                        graph.holdsRandom());
+                        graph.libraryClasses());
             }
             // Another kind uses other static fields, whose values may add more classes.
             next.createLabels(functions, rules);

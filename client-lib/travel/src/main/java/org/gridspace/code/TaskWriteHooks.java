@@ -18,6 +18,7 @@ import org.gridspace.graph.TaskRandomSeeder;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.travel.value.AttachedState;
+import org.gridspace.travel.value.GeneratorStreams;
 import org.gridspace.travel.value.ProcessValue;
 import org.gridspace.travel.value.StoredPart;
 import org.jspecify.annotations.Nullable;
@@ -49,13 +50,14 @@ final class TaskWriteHooks implements WriteHooks {
     private final Set<Class<?>> enclosingClasses = new HashSet<>();
     private final Set<Member> lambdas = new HashSet<>();
     private final List<Object> stateHolders = new ArrayList<>(0);
+    private final List<Object> generators = new ArrayList<>(0);
     private @Nullable Class<?> outerClass;
     private @Nullable Object function;
     private boolean isFunctionNext;
     private @Nullable Member functionMethod;
     private @Nullable LargeValueSelection selection;
     private List<LargeValue.StoredForm> forms = List.of();
-    private boolean includesRandom;
+
     private boolean isProcessBound;
     private boolean sendsAllFields;
     private @Nullable String withoutSharedObjects;
@@ -94,7 +96,7 @@ final class TaskWriteHooks implements WriteHooks {
         for (LargeValue.StoredForm form : stored) {
             included = included.and(form.written().classes());
             libraryClasses.addAll(form.written().libraryClasses());
-            includesRandom |= form.written().holdsRandom();
+            generators.addAll(form.written().generators);
             stateHolders.addAll(form.written().stateHolders);
         }
         return this;
@@ -177,14 +179,9 @@ final class TaskWriteHooks implements WriteHooks {
         return functionMethod;
     }
 
-    /** Returns whether the graph contained a random number generator that is reseeded by task number. */
-    boolean holdsRandom() {
-        for (Class<?> type : instantiated) {
-            if (TaskRandomSeeder.mayReseed(type)) {
-                return true;
-            }
-        }
-        return includesRandom;
+    /** Returns the random number generators in the graph. */
+    List<Object> generators() {
+        return generators;
     }
 
     @Override
@@ -200,6 +197,9 @@ final class TaskWriteHooks implements WriteHooks {
             }
         }
         isFunctionNext = object == function;
+        if (TaskRandomSeeder.isGenerator(object.getClass())) {
+            generators.add(object);
+        }
         if (AttachedStateCollector.mayHaveState(object)) {
             stateHolders.add(object);
         }
@@ -242,6 +242,7 @@ final class TaskWriteHooks implements WriteHooks {
         if (type.isHidden()
                 || type.getClassLoader() == null
                 || type == StoredPart.class
+                || type == GeneratorStreams.class
                 || AttachedState.class.isAssignableFrom(type)
                 || type == ProcessValue.class) {
             return;

@@ -15,8 +15,8 @@ import java.nio.ByteBuffer;
  *     {@link org.gridspace.travel.value.AttachedState}; the task; and optionally two {@code String} arrays. The first
  *     has the place, {@link VariableUse} and label of each variable that the task may change. A place is a path of
  *     fields from the task, as in {@code /task/arg$1}, the qualified name of a static field, or {@link #ELEMENTS}. The
- *     second has the name, hash and project of each {@link LibrarySetting}. A task that needs none of these may instead
- *     be encoded by
+ *     second has the name, hash and project of each {@link LibrarySetting}. A task with random number generators ends
+ *     with its {@link org.gridspace.travel.value.GeneratorStreams}. A task that needs none of these may be encoded by
  *     {@link org.gridspace.graph.FlatObjectSerializer}.
  * @param isBodyInBlob whether the body is stored as an input of the job, in which case {@code body} is the name of that
  *     input

@@ -5,9 +5,9 @@ import java.io.InputStream;
 import java.security.AccessController;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
-import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.task.JobSpace;
+import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.travel.value.ValueFiles;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +26,9 @@ final class BroadcastValueReader implements PerProcessValueCache.Reader {
     }
 
     @Override
-    public @Nullable Object read(String input) throws IOException {
+    public @Nullable Object read(String input, GeneratorCopies generators) throws IOException {
         try {
-            return AccessController.doPrivileged(new ReadAction(input));
+            return AccessController.doPrivileged(new ReadAction(input, generators));
         } catch (PrivilegedActionException e) {
             throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
         }
@@ -36,15 +36,17 @@ final class BroadcastValueReader implements PerProcessValueCache.Reader {
 
     private final class ReadAction implements PrivilegedExceptionAction<@Nullable Object> {
         private final String input;
+        private final GeneratorCopies generators;
 
-        ReadAction(String input) {
+        ReadAction(String input, GeneratorCopies generators) {
+            this.generators = generators;
             this.input = input;
         }
 
         @Override
         public @Nullable Object run() throws IOException, ClassNotFoundException {
             try (InputStream in = ValueFiles.open(JobSpace.current().input(input))) {
-                return ObjectGraph.read(in, loader, ReadHooks.TRUSTING);
+                return generators.readShared(in, loader, ReadHooks.TRUSTING);
             }
         }
     }

@@ -20,7 +20,6 @@ import org.gridspace.graph.FieldReader;
 import org.gridspace.graph.FlatObjectSerializer;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
-import org.gridspace.graph.TaskRandomSeeder;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.JobSpace;
 import org.gridspace.travel.LibrarySetting;
@@ -29,6 +28,7 @@ import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.VariableUse;
 import org.gridspace.travel.batch.MapBatch;
 import org.gridspace.travel.value.AttachedState;
+import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.travel.value.LargeValueCopyCache;
 import org.gridspace.travel.value.StoredPart;
 import org.gridspace.travel.value.ValueFiles;
@@ -56,6 +56,7 @@ final class ProgramStateRestorer {
     private final LargeValueCopyCache copies;
     private final MutationDetector mutations;
     private final AttachedStateApplier attached;
+    private GeneratorCopies generators = new GeneratorCopies(); // those of the running task
     private byte[] lastConstant = {};
     private FieldSetter[] constants = {};
 
@@ -82,16 +83,18 @@ final class ProgramStateRestorer {
     OpenedTask open(byte[] task, int number) throws IOException, ClassNotFoundException {
         TaskEnvelope parts = TaskEnvelope.of(task);
         copies.beginTask();
+        generators = new GeneratorCopies();
         mutations.beginTask(parts.isBodyInBlob() ? Integer.MAX_VALUE : parts.body().length);
         process.apply(parts.environment(), loader);
         if (!Arrays.equals(parts.constant(), lastConstant)) {
             constants = parts.constant().length == 0
                     ? new FieldSetter[0]
-                    : setters((Object[]) read(new ByteArrayInputStream(parts.constant()), number));
+                    : setters((Object[]) read(new ByteArrayInputStream(parts.constant())));
             lastConstant = parts.constant();
         }
         set(constants);
-        Object[] body = body(parts, number);
+        Object[] body = body(parts);
+        generators.reseed(body, number);
         Object[] others = (Object[]) body[0];
         FieldSetter[] changing = setters(others);
         set(changing);
@@ -134,7 +137,10 @@ final class ProgramStateRestorer {
 
         /** Returns whether the task has values that must be compared when it has finished. */
         boolean isWatched() {
-            return mutations.isWatching() || copies.areInUse();
+            return mutations.isWatching()
+                    || copies.areInUse()
+                    || generators.isWatching()
+                    || loader.processValues().areInUse();
         }
 
         /**
@@ -143,6 +149,8 @@ final class ProgramStateRestorer {
          */
         @Nullable
         String changes(@Nullable Object result) {
+            generators.reportDraws(loader.warnings());
+            loader.processValues().reportDraws(loader.warnings());
             copies.endTask();
             return mutations.changes(result);
         }
@@ -230,20 +238,20 @@ final class ProgramStateRestorer {
         return null;
     }
 
-    private Object[] body(TaskEnvelope parts, int number) throws IOException, ClassNotFoundException {
+    private Object[] body(TaskEnvelope parts) throws IOException, ClassNotFoundException {
         if (parts.isBodyInBlob()) {
             try (InputStream in =
                     ValueFiles.open(JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8)))) {
-                return (Object[]) read(in, number);
+                return (Object[]) read(in);
             }
         }
         return FlatObjectSerializer.isFormatOf(parts.body())
                 ? new Object[] {NONE, flatObjects.read(parts.body())}
-                : (Object[]) read(new ByteArrayInputStream(parts.body()), number);
+                : (Object[]) read(new ByteArrayInputStream(parts.body()));
     }
 
-    private Object read(InputStream in, int number) throws IOException, ClassNotFoundException {
-        Object read = ObjectGraph.read(in, loader, new TaskReadHooks(number));
+    private Object read(InputStream in) throws IOException, ClassNotFoundException {
+        Object read = ObjectGraph.read(in, loader, new TaskReadHooks());
         if (read == null) {
             throw new IOException("the serialized task is incomplete: it contains no Callable or Runnable");
         }
@@ -251,30 +259,22 @@ final class ProgramStateRestorer {
     }
 
     /**
-     * Deserialization hooks that set each static field as soon as its value has been read, and give each task its own
-     * random number sequences. All other objects are accepted unchanged.
+     * Deserialization hooks that set each static field as soon as its value has been read, and collect the task's
+     * random number generators.
      */
     private final class TaskReadHooks implements ReadHooks {
-        private final int number;
-
-        TaskReadHooks(int number) {
-            this.number = number;
-        }
 
         @Override
         public @Nullable Object resolve(Object read) throws IOException {
             if (read instanceof StoredPart part) {
-                return copies.resolve(part, number);
+                return copies.resolve(part, generators);
             }
             if (read instanceof Object[] descriptor
                     && descriptor.length == PARTS
                     && TaskEnvelope.FIELD.equals(descriptor[0])) {
                 setEarly(descriptor);
             }
-            return number == 0
-                    ? read
-                    : TaskRandomSeeder.forTask(
-                            read, number); // A job with a single task keeps the program's random sequence.
+            return generators.resolve(read);
         }
     }
 
@@ -370,7 +370,7 @@ final class ProgramStateRestorer {
                 if (in == null) {
                     throw new IOException("the value of a static field is missing from the job's jar");
                 }
-                value = read(in, 0);
+                value = read(in);
             }
             stored.put(resource, value);
         }

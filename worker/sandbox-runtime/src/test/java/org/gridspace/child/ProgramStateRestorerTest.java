@@ -117,8 +117,8 @@ class ProgramStateRestorerTest {
         List<Object> first = new ArrayList<>();
         List<Object> again = new ArrayList<>();
         for (List<Object> round : List.of(first, again)) {
+            var random = new Random(5);
             for (int number = 0; number < 3; number++) {
-                var random = new Random(5);
                 round.add(String.valueOf(run(() -> random.nextLong(), number)));
             }
         }

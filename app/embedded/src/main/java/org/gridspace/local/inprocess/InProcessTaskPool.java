@@ -11,8 +11,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.child.grid.PipeSpaceFactory;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.travel.WarningReceiver;
 import org.gridspace.travel.value.LargeValueCopyCache;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.worker.sandbox.TaskRunner;
@@ -24,6 +26,7 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
     private final ThreadLocal<Map<ClassLoader, LargeValueCopyCache>> storedCopies =
             ThreadLocal.withInitial(HashMap::new);
     private final PipeSpaceFactory spaces = new PipeSpaceFactory();
+    private final WarningReceiver warnings = WarningReceiver.showing(DifferenceWarnings::log);
     private final AtomicInteger number = new AtomicInteger();
     private final ExecutorService threads = Executors.newCachedThreadPool(
             task -> DaemonThreads.create("gridspace-task-" + number.getAndIncrement(), task));
@@ -42,8 +45,8 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
     PerProcessValueCache processValues(ClassLoader program) {
         PerProcessValueCache values = processValues.computeIfAbsent(
                 program,
-                loader -> new PerProcessValueCache(
-                        file -> TaskObjectCodec.readFile(file, loader, processValues(loader))));
+                loader -> new PerProcessValueCache((file, generators) ->
+                        TaskObjectCodec.readFile(file, loader, processValues(loader), generators)));
         values.removeIf(file -> !new File(file).exists()); // a job deletes its temporary files when it ends
         return values;
     }
@@ -59,6 +62,10 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
                                 GraphSnapshot.Scope.ALL,
                                 LargeValueCopyCache.Inputs.OF_RUNNING_TASK,
                                 processValues(loader)));
+    }
+
+    WarningReceiver warnings() {
+        return warnings;
     }
 
     PipeSpaceFactory spaces() {

@@ -11,10 +11,10 @@ import org.gridspace.code.stored.SharedValueFormat;
 import org.gridspace.graph.FlatObjectSerializer;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
-import org.gridspace.graph.TaskRandomSeeder;
 import org.gridspace.task.JobSpace;
 import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.travel.value.LargeValueCopyCache;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.travel.value.ProcessValue;
@@ -34,9 +34,15 @@ final class TaskObjectCodec {
      * @param number the task's number within its job
      * @param stored the calling thread's copies of large values
      * @param values the program's broadcast and per-process values
+     * @param generators receives the task's random number generators
      */
     static @Nullable Object read(
-            byte[] task, ClassLoader program, int number, LargeValueCopyCache stored, PerProcessValueCache values)
+            byte[] task,
+            ClassLoader program,
+            int number,
+            LargeValueCopyCache stored,
+            PerProcessValueCache values,
+            GeneratorCopies generators)
             throws IOException, ClassNotFoundException {
         TaskEnvelope parts = TaskEnvelope.of(task);
         if (!parts.isBodyInBlob() && FlatObjectSerializer.isFormatOf(parts.body())) {
@@ -45,14 +51,14 @@ final class TaskObjectCodec {
         stored.beginTask();
         var copies = new ReadHooks() {
             @Override
-            public @Nullable Object resolve(@Nullable Object read) throws IOException {
+            public @Nullable Object resolve(Object read) throws IOException {
                 if (read instanceof StoredPart part) {
-                    return stored.resolve(part, number);
+                    return stored.resolve(part, generators);
                 }
                 if (read instanceof ProcessValue handle) {
                     return values.resolve(handle);
                 }
-                return number == 0 ? read : TaskRandomSeeder.forTask(read, number);
+                return generators.resolve(read);
             }
 
             @Override
@@ -63,15 +69,20 @@ final class TaskObjectCodec {
         try (InputStream in = parts.isBodyInBlob()
                 ? Files.newInputStream(JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8)))
                 : new ByteArrayInputStream(parts.body())) {
-            return ObjectGraph.read(in, program, copies) instanceof Object[] body && body.length > 1 ? body[1] : null;
+            if (ObjectGraph.read(in, program, copies) instanceof Object[] body && body.length > 1) {
+                generators.reseed(body, number);
+                return body[1];
+            }
+            return null;
         }
     }
 
     /** Deserializes a broadcast value or a factory from the file in which its job has stored it. Works on any thread. */
-    static @Nullable Object readFile(String file, ClassLoader program, PerProcessValueCache values)
+    static @Nullable Object readFile(
+            String file, ClassLoader program, PerProcessValueCache values, GeneratorCopies generators)
             throws IOException, ClassNotFoundException {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
-            return ObjectGraph.read(in, program, values);
+            return generators.readShared(in, program, values);
         }
     }
 

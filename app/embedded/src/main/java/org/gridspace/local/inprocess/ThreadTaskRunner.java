@@ -12,6 +12,7 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.worker.sandbox.TaskReply;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
 import org.gridspace.worker.sandbox.TaskRunner;
@@ -127,6 +128,7 @@ final class ThreadTaskRunner implements TaskRunner {
     @SuppressWarnings("checkstyle:IllegalCatch") // anything that a task throws is reported as its result
     private TaskReply executeTask(byte[] task, InProcessTaskChannel port) {
         Object body;
+        var generators = new GeneratorCopies();
         try {
             body = TaskEnvelope.isEnvelope(task)
                     ? TaskObjectCodec.read(
@@ -134,7 +136,8 @@ final class ThreadTaskRunner implements TaskRunner {
                             program,
                             entry.number == null ? 0 : entry.number,
                             threads.storedCopies(program),
-                            port.processValues())
+                            port.processValues(),
+                            generators)
                     : port.read(task);
         } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
             return new TaskReply.NotLoadable(String.valueOf(e.getMessage()), e.toString());
@@ -146,6 +149,8 @@ final class ThreadTaskRunner implements TaskRunner {
             } else if (body instanceof Runnable runnable) {
                 runnable.run();
             }
+            generators.reportDraws(threads.warnings());
+            port.processValues().reportDraws(threads.warnings());
             return new TaskReply.Returned(bytes(value, body));
         } catch (Throwable thrown) {
             try {

@@ -11,7 +11,6 @@ import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.graph.GraphSnapshot.Change;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
-import org.gridspace.graph.TaskRandomSeeder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,41 +23,24 @@ public final class LargeValueCopy {
     private final List<@Nullable Object> objects;
     private final GraphSnapshot snapshot;
     private final long bytes;
+    private final GeneratorCopies generators = new GeneratorCopies();
     private boolean isReusable;
     private Change change = Change.NONE;
 
-    /** Gives a task its own random numbers, and notes that the copy is then specific to that task. */
-    private static final class Reseeding implements ReadHooks {
-        private final int task;
-        private final ReadHooks first;
-        private boolean hasFoundGenerator;
-
-        Reseeding(int task, ReadHooks first) {
-            this.task = task;
-            this.first = first;
-        }
-
-        @Override
-        public @Nullable Object resolve(Object object) throws IOException {
-            Object read = first.resolve(object);
-            if (read == null) {
-                return null;
-            }
-            hasFoundGenerator |= TaskRandomSeeder.mayReseed(read.getClass());
-            return TaskRandomSeeder.forTask(read, task);
-        }
-    }
-
-    /** @param task the number of the task that gets the copy first */
-    LargeValueCopy(Path file, ClassLoader loader, int task, GraphSnapshot.Scope scope, ReadHooks first)
+    LargeValueCopy(Path file, ClassLoader loader, GraphSnapshot.Scope scope, ReadHooks first)
             throws IOException, ClassNotFoundException {
-        var hooks = new Reseeding(task, first);
+        ReadHooks hooks = generators.after(first);
         bytes = Files.size(file);
         try (InputStream in = new BufferedInputStream(ValueFiles.open(file), BUFFER_BYTES)) {
             objects = ObjectGraph.readAll(in, bytes, loader, hooks);
         }
         snapshot = GraphSnapshot.of(objects.get(objects.size() - 1), scope);
-        isReusable = snapshot.isComplete() && !hooks.hasFoundGenerator;
+        isReusable = snapshot.isComplete();
+    }
+
+    /** Returns the copy's random number generators. Reseeding one changes the copy, so that it is not reused. */
+    GeneratorCopies generators() {
+        return generators;
     }
 
     @Nullable

@@ -88,13 +88,14 @@ public final class LargeValueCopyCache {
     /**
      * Returns the object that a part stands for, and fetches its value if necessary.
      *
-     * @param task the number of the running task
+     * @param generators the running task's generators, to which those of the value are added
      */
-    public synchronized @Nullable Object resolve(StoredPart part, int task) throws IOException {
+    public synchronized @Nullable Object resolve(StoredPart part, GeneratorCopies generators) throws IOException {
         LargeValueCopy copy = inUse.get(part.copyName());
         if (copy == null) {
             copy = unchangedCopy(part.copyName());
-            copy = copy == null ? load(part.input(), task) : copy;
+            copy = copy == null ? load(part.input()) : copy;
+            generators.addAll(copy.generators());
             kept.put(part.copyName(), new Kept(copy));
             inUse.put(part.copyName(), copy);
         }
@@ -112,9 +113,9 @@ public final class LargeValueCopyCache {
         return known.verifiedFor == turn || copy.compare() == Change.NONE ? copy : null;
     }
 
-    private LargeValueCopy load(String input, int task) throws IOException {
+    private LargeValueCopy load(String input) throws IOException {
         try {
-            return new LargeValueCopy(inputs.path(input), loader, task, scope, hooks);
+            return new LargeValueCopy(inputs.path(input), loader, scope, hooks);
         } catch (ClassNotFoundException e) {
             var problem = new InvalidObjectException(
                     "a captured value needs a missing class: ".concat(String.valueOf(e.getMessage())));

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.gridspace.graph.ReadHooks;
@@ -24,6 +26,9 @@ public final class PerProcessValueCache implements ReadHooks {
     private final Reader reader;
     private final Map<UUID, Entry> entries = new ConcurrentHashMap<>();
 
+    /** The values that tasks have asked for since the last call of {@link #reportDraws}. */
+    private final Set<Entry> used = ConcurrentHashMap.newKeySet();
+
     /** Implemented by the {@code JobSpace} of a running task. */
     public interface Owner {
         /** Returns the values of the process that runs the task. */
@@ -32,15 +37,16 @@ public final class PerProcessValueCache implements ReadHooks {
 
     /** Deserializes the inputs of the running task's job. */
     public interface Reader {
-        /** Returns the object graph in the named input. */
+        /** Returns the object graph in the named input, by means of {@link GeneratorCopies#readShared}. */
         @Nullable
-        Object read(String input) throws IOException, ClassNotFoundException;
+        Object read(String input, GeneratorCopies generators) throws IOException, ClassNotFoundException;
     }
 
     /** One value of the process. It stays the same object for as long as anything refers to it. */
     private final class Entry implements Callable<@Nullable Object> {
         private final String input;
         private final boolean isFactory;
+        private volatile GeneratorCopies generators = new GeneratorCopies();
         private @Nullable SoftReference<Object> broadcast; // guarded by this
         private final Supplier<@Nullable Object> created = new LazyValue<@Nullable Object>(this);
 
@@ -67,7 +73,11 @@ public final class PerProcessValueCache implements ReadHooks {
 
         private @Nullable Object read() {
             try {
-                return reader.read(input);
+                var found = new GeneratorCopies();
+                Object value = reader.read(input, found);
+                generators = found;
+                used.add(this);
+                return value;
             } catch (IOException | ClassNotFoundException e) {
                 throw new IllegalStateException(
                         "cannot deserialize a broadcast or per-process value: ".concat(e.toString()), e);
@@ -84,7 +94,21 @@ public final class PerProcessValueCache implements ReadHooks {
     Supplier<@Nullable Object> find(ProcessValue handle) {
         Entry fresh = new Entry(handle);
         Entry entry = Objects.requireNonNullElse(entries.putIfAbsent(handle.id(), fresh), fresh);
+        used.add(entry);
         return entry.isFactory ? entry.created : new LazyValue<@Nullable Object>(entry);
+    }
+
+    /** Returns whether {@link #reportDraws} has anything to check. */
+    public boolean areInUse() {
+        return !used.isEmpty();
+    }
+
+    /** Passes on a warning if a task has drawn from a random number generator in a value that it has just used. */
+    public void reportDraws(Consumer<String> warnings) {
+        for (Entry entry : used) {
+            used.remove(entry);
+            entry.generators.reportDraws(warnings);
+        }
     }
 
     /** Binds a deserialized handle to these values, so that it also works on threads that belong to no task. */
