@@ -1,7 +1,12 @@
 package org.gridspace;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.lang.ArchRule;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -22,13 +27,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javassist.CtClass;
 import javassist.Modifier;
 import javassist.NotFoundException;
 import net.jini.core.entry.Entry;
+import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.testkit.ArchitectureRules;
 import org.gridspace.testkit.PreviousRelease;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,10 +49,13 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(1_800) // may have to build the previous release first
 class PreviousApiIT {
-    /** The packages that programs may link to, and the classes that woven bytecode, JVM options or a manual name. */
-    private static final Pattern LINKED_BY_PROGRAMS = Pattern.compile("org\\.gridspace\\.("
-            + "(annotation|grid|task|task\\.sync|junit|failure|client|discovery|job)\\.[^.]+"
-            + "|task\\.heap\\.(SharedMemory|Woven|Hollow|HeapObject|BareObject|HeapFailure(\\$Reason)?)"
+    /** Matches the types of the packages in which programs may link to every public type. */
+    private static final String IN_FROZEN_PACKAGE =
+            "org\\.gridspace\\.(annotation|grid|task|task\\.sync|junit|failure|client|discovery|job)\\.[^.]+";
+
+    /** The frozen packages, and the classes that woven bytecode, JVM options or a manual name. */
+    private static final Pattern LINKED_BY_PROGRAMS = Pattern.compile(IN_FROZEN_PACKAGE + "|org\\.gridspace\\.("
+            + "task\\.heap\\.(SharedMemory|Woven|Hollow|HeapObject|BareObject|HeapFailure(\\$Reason)?)"
             + "|weaving\\.Agent|keys\\.GridSockets)");
 
     private List<String> previousJars = List.of();
@@ -107,6 +119,57 @@ class PreviousApiIT {
             }
         }
         assertThat(entries).isGreaterThan(8);
+    }
+
+    @Test
+    void newInternalTypes_exceptEntries_areOutsideTheFrozenPackages() {
+        noInternalTypesExcept(releasedTypes()).check(ArchitectureRules.product());
+    }
+
+    /** Shows that the rule can fail. */
+    @Test
+    void ruleForNewTypes_ifNothingWasReleased_findsOnlyInternalTypes() {
+        assertThat(noInternalTypesExcept(Set.of())
+                        .evaluate(ArchitectureRules.product())
+                        .getFailureReport()
+                        .toString())
+                .contains("<org.gridspace.discovery.TrackerFrame>", "<org.gridspace.discovery.TrackerFrame$Type>")
+                .doesNotContain(
+                        "<org.gridspace.grid.JobOptions$Builder>",
+                        "<org.gridspace.job.QueuedTaskEntry>",
+                        "<org.gridspace.discovery.TrackerDiscovery>",
+                        "<org.gridspace.grid.dispatch.");
+    }
+
+    private static ArchRule noInternalTypesExcept(Set<String> released) {
+        return noClasses()
+                .that(describe("are public but internal", (JavaClass type) -> isExposed(type) && !isApi(type)))
+                .and(describe("are new", (JavaClass type) -> !released.contains(type.getName())))
+                .and()
+                .areNotAssignableTo(Entry.class)
+                .should()
+                .haveNameMatching(IN_FROZEN_PACKAGE)
+                .because("a release freezes every public type there; move the type to a subpackage");
+    }
+
+    private static boolean isExposed(JavaClass type) {
+        Set<JavaModifier> modifiers = type.getModifiers();
+        return (modifiers.contains(JavaModifier.PUBLIC) || modifiers.contains(JavaModifier.PROTECTED))
+                && type.getEnclosingClass().map(PreviousApiIT::isExposed).orElse(true);
+    }
+
+    private static boolean isApi(JavaClass type) {
+        return !type.isAnnotatedWith(Internal.class)
+                && (type.isAnnotatedWith(PublicApi.class)
+                        || type.getEnclosingClass().map(PreviousApiIT::isApi).orElse(false));
+    }
+
+    private Set<String> releasedTypes() {
+        return compared.stream()
+                .filter(type ->
+                        type.getOldClass().filter(PreviousApiIT::isAccessible).isPresent())
+                .map(JApiClass::getFullyQualifiedName)
+                .collect(Collectors.toSet());
     }
 
     private static List<JApiClass> compare(List<String> oldClassPath, List<String> newClassPath) {

@@ -78,7 +78,9 @@ class StoredSpacesTest {
                 "95a6a2da-log",
                 "95a6a2da-snapshot",
                 "f395b423-log",
-                "f395b423-snapshot"
+                "f395b423-snapshot",
+                "b8e9f51d-log",
+                "b8e9f51d-snapshot"
             })
     void directoryOfAKilledHost_opensWhole_alsoAfterTheNextHostWasKilled(String name) throws Exception {
         unpack(name);
@@ -111,7 +113,9 @@ class StoredSpacesTest {
         "95a6a2da-snapshot, data",
         "95a6a2da-log, backup",
         "f395b423-snapshot, data",
-        "f395b423-log, backup"
+        "f395b423-log, backup",
+        "b8e9f51d-snapshot, data",
+        "b8e9f51d-log, backup"
     })
     void anotherSpace_beginsWithWhatAnEarlierReleaseHasLeft(String name, String source) throws Exception {
         unpack(name);

@@ -46,7 +46,7 @@ public abstract class ArchitectureRules {
     }
 
     /** Returns the Gridspace classes on the module's class path, excluding shaded libraries. */
-    protected static JavaClasses product() {
+    public static JavaClasses product() {
         return Product.CLASSES;
     }
 

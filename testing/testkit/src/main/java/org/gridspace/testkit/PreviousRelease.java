@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PreviousRelease {
     /** The git commit of the previous release. Update it with each new release. */
-    public static final String COMMIT = "f395b42311ac2f148a3d9ecc31722594b896a5e7";
+    public static final String COMMIT = "b8e9f51d71b573c8981e60576fd4bc39bd80ba05";
 
     private static final Path DIST = Path.of("app", "cli", "target", "dist");
     private static final int SHOWN_LINES = 25;

@@ -173,7 +173,29 @@ class CalledWorkersIT {
         assertThat(square(job(space("first")), 5)).isEqualTo(25);
     }
 
-    /** That tracker is a Reggie without sessions, so the worker has to notice the change in demand itself. */
+    private void requireWorkerToFindDemand() throws Exception {
+        TestSpace idle = space("idle");
+        TestSpace busy = space("busy");
+        network = network.withPeers(List.of());
+        worker();
+
+        assertThat(square(job(busy), 2)).isEqualTo(4);
+        assertThat(sessions(idle)).isZero();
+        assertThat(square(job(idle), 3)).isEqualTo(9);
+
+        network = GridNetwork.around(network.gossip().place().orElseThrow(), false);
+        assertThat(square(job(space("unlisted")), 4)).isEqualTo(16);
+    }
+
+    /** Such a lookup service calls no workers, so the worker has to notice the change in demand itself. */
+    @Test
+    void worker_withALookupServiceWithoutSessions_findsTheDemand() throws Exception {
+        network = GridNetwork.loopback(
+                kept(new PlainDiscoveryProxy(tracker.address())).address());
+
+        requireWorkerToFindDemand();
+    }
+
     @Test
     void worker_withATrackerOfThePreviousRelease_findsTheDemand(@TempDir Path home) throws Exception {
         int port = PortReservations.reserve();
@@ -193,17 +215,7 @@ class CalledWorkersIT {
             assertThat(previous.inputReader(UTF_8).lines().anyMatch(line -> line.startsWith("READY ")))
                     .isTrue();
             network = GridNetwork.loopback(new TrackerAddress(GridNetwork.LOOPBACK, port));
-            TestSpace idle = space("idle");
-            TestSpace busy = space("busy");
-            network = network.withPeers(List.of());
-            worker();
-
-            assertThat(square(job(busy), 2)).isEqualTo(4);
-            assertThat(sessions(idle)).isZero();
-            assertThat(square(job(idle), 3)).isEqualTo(9);
-
-            network = GridNetwork.around(network.gossip().place().orElseThrow(), false);
-            assertThat(square(job(space("unlisted")), 4)).isEqualTo(16);
+            requireWorkerToFindDemand();
         } finally {
             previous.destroyForcibly().waitFor();
         }

@@ -2,21 +2,25 @@ package org.gridspace.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.ObjectInputFilter;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.gridspace.child.fixture.Settings;
-import org.gridspace.child.legacy.LegacyTaskSerializer;
+import org.gridspace.code.BlobStore;
+import org.gridspace.code.TaskPacker;
+import org.gridspace.graph.ObjectGraph;
+import org.gridspace.graph.ReadHooks;
 import org.gridspace.testkit.PreviousRelease;
+import org.gridspace.travel.ResultHeader;
+import org.gridspace.travel.TaskEnvelope;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Runs tasks that the previous release has packed with Java serialization, and lets that release read the outcomes. */
+/** Runs tasks that the previous release has packed, and lets that release read the outcomes. */
 class SerializedTaskIT {
     private static URLClassLoader release;
     private static URLClassLoader program;
@@ -46,23 +50,42 @@ class SerializedTaskIT {
         return holder.getClass().getMethod(accessor).invoke(holder);
     }
 
-    private static Object elsewhere(Object task) throws Exception {
-        Class<?> collector = release.loadClass("org.gridspace.former.CodeCollector");
-        Object packed = collector
-                .getMethod("pack", Object.class, Map.class)
-                .invoke(collector.getConstructor().newInstance(), task, Map.of());
+    private static Class<?> previous(Class<?> current) throws ClassNotFoundException {
+        return release.loadClass(current.getName());
+    }
+
+    private static Object pack(Object task) throws Exception {
+        Class<?> packer = previous(TaskPacker.class);
+        Class<?> blobs = previous(BlobStore.class);
+        return packer.getMethod("pack", Object.class, Class.class, Map.class, blobs)
+                .invoke(
+                        packer.getConstructor(boolean.class).newInstance(true),
+                        task,
+                        settings,
+                        Map.of(),
+                        blobs.getField("NONE").get(null));
+    }
+
+    private static SimulatedSandbox sandboxFor(Object packed) throws Exception {
         Object jar = get(packed, "code");
+        return new SimulatedSandbox(
+                (String) get(jar, "sha256"), (byte[]) get(jar, "bytes"), List.of(program.getURLs()));
+    }
+
+    private static Object elsewhere(Object task) throws Exception {
+        Object packed = pack(task);
         byte[] bytes = (byte[]) get(packed, "bytes");
-        assertThat(LegacyTaskSerializer.isFormatOf(bytes)).isTrue();
-        return read(
-                new SimulatedSandbox((String) get(jar, "sha256"), (byte[]) get(jar, "bytes"), List.of()).run(bytes));
+        assertThat(TaskEnvelope.isEnvelope(bytes)).isTrue();
+        return read(sandboxFor(packed).run(bytes));
     }
 
     private static Object read(byte[] outcome) throws Exception {
-        ObjectInputFilter any = info -> ObjectInputFilter.Status.ALLOWED;
-        return release.loadClass("org.gridspace.code.TaskSerializer")
-                .getMethod("deserialize", byte[].class, ClassLoader.class, ObjectInputFilter.class)
-                .invoke(null, outcome, program, any);
+        int header = previous(ResultHeader.class).getField("BYTES").getInt(null);
+        byte[] graph = Arrays.copyOfRange(outcome, header, outcome.length);
+        Class<?> hooks = previous(ReadHooks.class);
+        return previous(ObjectGraph.class)
+                .getMethod("read", byte[].class, ClassLoader.class, hooks)
+                .invoke(null, graph, program, hooks.getField("TRUSTING").get(null));
     }
 
     @Test
@@ -84,10 +107,10 @@ class SerializedTaskIT {
 
     @Test
     void exception_isReadByThePreviousRelease() throws Exception {
-        var bytes = new ByteArrayOutputStream();
-        LegacyTaskSerializer.writeOutcome(new IllegalStateException("no stock"), bytes);
+        SimulatedSandbox sandbox =
+                sandboxFor(pack(settings.getMethod("summarize").invoke(null)));
 
-        assertThat((Throwable) read(bytes.toByteArray()))
+        assertThat((Throwable) read(sandbox.serialize(new IllegalStateException("no stock"))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("no stock");
     }

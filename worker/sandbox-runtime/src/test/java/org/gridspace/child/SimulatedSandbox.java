@@ -1,5 +1,6 @@
 package org.gridspace.child;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
 import java.security.CodeSource;
@@ -48,6 +49,13 @@ final class SimulatedSandbox {
     /** Runs a task and returns its result, which must consist of JDK classes. */
     Object call(byte[] task) throws Exception {
         return ((Callable<?>) state.open(task, 0).task()).call();
+    }
+
+    /** Serializes a value or an exception as the outcome of a task. */
+    byte[] serialize(Object outcome) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        TaskInvocation.write(outcome, bytes, loader);
+        return bytes.toByteArray();
     }
 
     /** Runs a task and returns its serialized result. */

@@ -34,9 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(1_800) // the first test that needs the previous release has to build it
 class PreviousReleaseIT {
     private static final long FIRST_SEED = Long.getLong("gridspace.model.seed", 20_260_101L);
-    private static final int RUNS = 12;
+    private static final int RUNS = 18;
     private static final int STEPS = 3_000;
-    private static final int HEAP_RUNS = 20;
+    private static final int HEAP_RUNS = 30;
     private static final int BETWEEN_IMAGES = 500;
     private static final EngineLimits TIGHT = new EngineLimits(50, 3, 5, 6, 4, 3, 1_300, 12, 400, 4, 300, 3, 300);
 
@@ -53,7 +53,7 @@ class PreviousReleaseIT {
     }
 
     /** The highest feature level that the previous release supports. */
-    private static final int ITS_LEVEL = 3;
+    private static final int ITS_LEVEL = 4;
 
     /** A current and a previous engine that receive the same commands. */
     private final class Pair {
@@ -116,7 +116,7 @@ class PreviousReleaseIT {
             types.forEach(type -> both.accept(new IdempotentCommand.DefineType(type), 0L));
             for (int step = 0; step < STEPS; step++) {
                 if (step == (hasVersions ? 0 : STEPS / 2)) {
-                    both.accept(new ServiceCommand.RaiseLevel(ITS_LEVEL - run / 2 % 2), source.moment());
+                    both.accept(new ServiceCommand.RaiseLevel(raisedLevel(run / 6)), source.moment());
                 }
                 long moment = source.moment();
                 both.accept(source.next(), moment);
@@ -159,8 +159,13 @@ class PreviousReleaseIT {
         for (int run = 0; run < HEAP_RUNS; run++) {
             var heaps = new EngineHeapModelTest.Run(FIRST_SEED + run, new TreeMap<>());
             heaps.go();
-            replay(new Pair("heaps " + (FIRST_SEED + run), 3, EngineLimits.DEFAULT), heaps.log, ITS_LEVEL - run % 2);
+            replay(new Pair("heaps " + (FIRST_SEED + run), 3, EngineLimits.DEFAULT), heaps.log, raisedLevel(run));
         }
+    }
+
+    /** Cycles through the previous release's feature levels above the first. */
+    private static int raisedLevel(int turn) {
+        return ITS_LEVEL - turn % (ITS_LEVEL - 1);
     }
 
     private static void replay(Pair pair, List<ScopedWorld.Applied> log, int level) {
@@ -170,7 +175,7 @@ class PreviousReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, ITS_LEVEL})
+    @ValueSource(ints = {1, 2, 3, ITS_LEVEL})
     void everythingThatAnImageCanHold_isTheSame(int level) {
         var pair = new Pair("rich state", 7, EngineLimits.DEFAULT);
         long now = 1_000;

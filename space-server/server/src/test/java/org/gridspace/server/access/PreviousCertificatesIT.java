@@ -1,7 +1,6 @@
 package org.gridspace.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -70,7 +69,7 @@ class PreviousCertificatesIT {
 
     @Test
     void members_ofBothReleases_admitEachOther() throws Exception {
-        for (Role role : Set.of(Role.ADMIN, Role.HOST, Role.WORKER, Role.USER)) {
+        for (Role role : Set.of(Role.ADMIN, Role.HOST, Role.WORKER, Role.USER, Role.LENDER)) {
             MemberCredentials added = issue(role);
 
             assertThat(admittedByPreviousRelease(added.certificate())).contains("new-" + role);
@@ -86,9 +85,9 @@ class PreviousCertificatesIT {
     }
 
     @Test
-    void lender_atThePreviousRelease_isRejectedInsteadOfGettingAnotherRole() throws Exception {
+    void lender_atThePreviousRelease_isAdmittedWithNoOtherRole() throws Exception {
         X509Certificate lender = issue(Role.LENDER).certificate();
 
-        assertThatThrownBy(() -> admittedByPreviousRelease(lender)).cause().hasMessageContaining("grid");
+        assertThat(admittedByPreviousRelease(lender)).isEqualTo("new-lender (lender)");
     }
 }

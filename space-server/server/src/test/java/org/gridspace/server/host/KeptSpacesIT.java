@@ -15,16 +15,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Timeout(1_800) // the first test that needs the previous release has to build it
 class KeptSpacesIT {
     @TempDir
     private Path directory;
 
-    @Test
-    @Timeout(1_800) // the first test that needs the previous release has to build it
-    void previousRelease_inADirectoryWhoseSpaceHasRisen_saysWhatItNeeds() throws Exception {
+    private UUID spaceAtLevel(int level) throws Exception {
         UUID id = KeptSpaces.in(directory).own("render", any -> false, true).id();
-        KeptSpaces.in(directory).recordLevel(id, 4);
-        String before = Files.readString(directory.resolve("spaces"));
+        KeptSpaces.in(directory).recordLevel(id, level);
+        return id;
+    }
+
+    private String openWithPreviousRelease() throws Exception {
         try (URLClassLoader release = PreviousRelease.classes()) {
             Class<?> type = release.loadClass(KeptSpaces.class.getName());
             Method in = type.getDeclaredMethod("in", Path.class);
@@ -32,12 +34,28 @@ class KeptSpacesIT {
             in.setAccessible(true);
             own.setAccessible(true);
             Predicate<UUID> never = any -> false;
-            assertThatThrownBy(() -> own.invoke(in.invoke(null, directory), "render", never, false))
-                    .isInstanceOf(InvocationTargetException.class)
-                    .cause()
-                    .hasMessage(directory + ": space " + id + " in this directory requires feature level 4, but this"
-                            + " release of Gridspace supports levels 1 to 3. Nothing was changed; use a newer release");
+            return own.invoke(in.invoke(null, directory), "render", never, false)
+                    .toString();
         }
+    }
+
+    @Test
+    void previousRelease_inADirectoryAtItsNewestLevel_findsTheSpace() throws Exception {
+        UUID id = spaceAtLevel(4);
+
+        assertThat(openWithPreviousRelease()).contains(id.toString());
+    }
+
+    @Test
+    void previousRelease_inADirectoryWhoseSpaceHasRisen_saysWhatItNeeds() throws Exception {
+        UUID id = spaceAtLevel(5);
+        String before = Files.readString(directory.resolve("spaces"));
+
+        assertThatThrownBy(this::openWithPreviousRelease)
+                .isInstanceOf(InvocationTargetException.class)
+                .cause()
+                .hasMessage(directory + ": space " + id + " in this directory requires feature level 5, but this"
+                        + " release of Gridspace supports levels 1 to 4. Nothing was changed; use a newer release");
         assertThat(directory.resolve("spaces")).hasContent(before);
     }
 }
