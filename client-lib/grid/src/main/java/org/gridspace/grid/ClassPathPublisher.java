@@ -91,13 +91,18 @@ final class ClassPathPublisher {
             }
         }
         classPath.warning = loaded.warning();
-        return classPath;
+        // Other criteria often give the same split. One list for both lets their tasks share sandbox processes.
+        return byProgram.getOrDefault(loader, Map.of()).values().stream()
+                .filter(other -> other.split().equals(classPath.split()))
+                .findFirst()
+                .orElse(classPath);
     }
 
     /** The published class path of one program. */
     private final class ClassPath implements JobFiles {
         private final Map<String, byte[]> jvmSettings;
         private final List<ClassPathEntry> entries = new ArrayList<>();
+        private final List<BlobReference> openParts = new ArrayList<>();
         private final StringBuilder trusted = new StringBuilder();
         private final StringBuilder unsent = new StringBuilder();
         private @Nullable String warning; // guarded by the publisher
@@ -107,6 +112,11 @@ final class ClassPathPublisher {
 
         ClassPath(Map<String, byte[]> jvmSettings) {
             this.jvmSettings = jvmSettings;
+        }
+
+        /** Returns a value that is equal for class paths that give each worker the same files. */
+        List<Object> split() {
+            return List.of(openParts, trusted.toString(), unsent.toString());
         }
 
         void add(URL place, OwnFileCriteria program, LoadedClassPath loaded) throws IOException {
@@ -132,6 +142,7 @@ final class ClassPathPublisher {
             if (key != null && entry.encrypted() != null) {
                 entries.add(sealed(entry.encrypted(), key));
             }
+            openParts.add(entry.open());
             trusted.append(entry.trusted());
             unsent.append(entry.unsent());
         }

@@ -118,9 +118,8 @@ public record ClassFile(byte[] bytes, String location, ClassLoader loader) {
      * own.
      */
     public static @Nullable Long serialVersion(Class<?> loaded) {
-        boolean hasOne = Serializable.class.isAssignableFrom(loaded) && !loaded.isEnum() && !loaded.isRecord();
         try {
-            return hasOne && !declaresVersion(loaded)
+            return hasDefaultVersion(loaded)
                     ? (Long) ObjectStreamClass.lookup(loaded).getSerialVersionUID()
                     : null;
         } catch (LinkageError e) {
@@ -134,5 +133,13 @@ public record ClassFile(byte[] bytes, String location, ClassLoader loader) {
         } catch (NoSuchFieldException e) {
             return false;
         }
+    }
+
+    /** Returns whether {@link #serialVersion} has to compute the version, which initializes the class. */
+    static boolean hasDefaultVersion(Class<?> loaded) {
+        return Serializable.class.isAssignableFrom(loaded)
+                && !loaded.isEnum()
+                && !loaded.isRecord()
+                && !declaresVersion(loaded);
     }
 }

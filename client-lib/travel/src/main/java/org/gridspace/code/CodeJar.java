@@ -32,7 +32,7 @@ public record CodeJar(String sha256, byte[] bytes) {
         return new CodeJar(hash(bytes), bytes);
     }
 
-    private static String hash(byte[] bytes) {
+    static String hash(byte[] bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {

@@ -16,9 +16,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.code.ClassReferences.Member;
 import org.gridspace.graph.UnsafeFieldAccessor;
+import org.gridspace.travel.RewrittenClasses;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -51,6 +54,10 @@ public final class FieldReachability {
     private static final Set<String> OBJECT_METHODS =
             Set.of("toString()Ljava/lang/String;", "equals(Ljava/lang/Object;)Z", "hashCode()I");
 
+    /** The methods through which code can reach classes and members that the analysis does not see. */
+    private static final Pattern REFLECTION = Pattern.compile(
+            "java/lang/Class\\.(forName|get(Declared)?(Field|Method)s?)|java/util/ServiceLoader\\..*|java/lang/invoke/MethodHandles\\$Lookup\\.findStatic.*|java/.*ClassLoader\\.loadClass");
+
     /** Limits the time spent in a large library. */
     private static final int MAX_CLASSES_PER_LIBRARY = 100;
 
@@ -70,6 +77,7 @@ public final class FieldReachability {
 
     private boolean isNeeded = true;
     private boolean usesSpaceState;
+    private boolean usesReflection;
     private final Map<String, StaticUse> statics = new LinkedHashMap<>();
     private final Set<String> instanceFields = new HashSet<>();
     private final Set<String> neededFields = new HashSet<>();
@@ -189,6 +197,41 @@ public final class FieldReachability {
         });
         follow();
         return statics.size() > before;
+    }
+
+    /**
+     * Returns the classes whose static fields the task may use without this analysis finding them: by reflection, or in
+     * the static initializers that run in the sandbox. See {@link RewrittenClasses#needed}.
+     *
+     * @param stripped the classes whose initializers do not run
+     */
+    Set<String> indirectlyUsedClasses(Set<String> stripped) {
+        var indirect = new FieldReachability(rules);
+        indirect.trees.putAll(trees);
+        Set<String> done = new HashSet<>(stripped);
+        for (int known = -1; known < done.size(); ) {
+            known = done.size();
+            indirect.classes().stream().filter(each -> done.add(each.name())).forEach(indirect::scanInitializer);
+            indirect.follow();
+        }
+        return usesReflection
+                ? Set.of(RewrittenClasses.ANY)
+                : indirect.statics.values().stream()
+                        .map(use -> use.owner().name())
+                        .collect(Collectors.toSet());
+    }
+
+    private void scanInitializer(ParsedClass owner) {
+        MethodNode initializer = owner.method(StaticInitializer.NAME, "()V");
+        if (initializer != null) {
+            for (AbstractInsnNode each : initializer.instructions) {
+                if (!(each instanceof FieldInsnNode field
+                        && field.owner.equals(owner.name())
+                        && owner.field(field.name, field.desc) != null)) {
+                    scan(each, owner);
+                }
+            }
+        }
     }
 
     private void follow() {
@@ -425,6 +468,8 @@ public final class FieldReachability {
     }
 
     private void invoke(String owner, String name, String descriptor, ClassLoader loader) {
+        usesReflection |= owner.startsWith("java/")
+                && REFLECTION.matcher(owner + "." + name).matches();
         usesSpaceState |= SpaceStateCalls.includes(owner, name)
                 || SpaceStateCalls.passesSpace(owner, descriptor) && tree(owner, loader) == null;
         if (name.equals("<init>")) {

@@ -3,9 +3,12 @@ package org.gridspace.code;
 import java.util.List;
 import java.util.function.Predicate;
 import org.gridspace.code.StaticInitializer.Statement;
+import org.gridspace.travel.RewrittenClasses;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -34,10 +37,27 @@ final class InitializerStripper {
      * @param isExternal tests whether a class, given by internal name, is outside the program
      */
     static byte[] of(ParsedClass owner, Predicate<String> isExternal) {
+        return rewrite(owner, isExternal, false);
+    }
+
+    /**
+     * Returns a rewritten class file that also contains the original initializer, and chooses between the two when it is
+     * initialized; see {@link RewrittenClasses#INITIALIZE}. Either way, a later task can set its fields.
+     */
+    static byte[] withBothInitializers(ParsedClass owner, Predicate<String> isExternal) {
+        return rewrite(owner, isExternal, true);
+    }
+
+    static ClassFile original(ParsedClass owner) {
         ClassFile file = GeneratedClasses.find(owner.name(), owner.loader());
         if (file == null) {
             throw new IllegalArgumentException("the class file of " + owner.name() + " no longer exists");
         }
+        return file;
+    }
+
+    private static byte[] rewrite(ParsedClass owner, Predicate<String> isExternal, boolean keepsOriginal) {
+        ClassFile file = original(owner);
         var node = new ClassNode();
         new ClassReader(file.bytes()).accept(node, ClassReader.EXPAND_FRAMES);
         StaticInitializer initializer = StaticInitializer.of(node);
@@ -61,11 +81,35 @@ final class InitializerStripper {
         for (Statement effect : initializer.sideEffects(isExternal)) {
             add(node, SIDE_EFFECT_PREFIX + count++, initializer, effect::equals);
         }
-        node.methods.remove(initializer.code());
-        node.methods.add(stripped);
+        if (keepsOriginal) {
+            prependChoice(node.name, stripped, initializer.code());
+        } else {
+            node.methods.remove(initializer.code());
+            node.methods.add(stripped);
+        }
         var writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         node.accept(writer);
         return writer.toByteArray();
+    }
+
+    private static void prependChoice(String owner, MethodNode stripped, MethodNode original) {
+        var start = new MethodNode(Opcodes.ASM9);
+        var originalStart = new Label();
+        start.visitLdcInsn(Type.getObjectType(owner));
+        start.visitLdcInsn("/" + RewrittenClasses.INITIALIZE + owner);
+        start.visitMethodInsn(
+                Opcodes.INVOKEVIRTUAL,
+                "java/lang/Class",
+                "getResourceAsStream",
+                "(Ljava/lang/String;)Ljava/io/InputStream;",
+                false);
+        start.visitJumpInsn(Opcodes.IFNONNULL, originalStart);
+        start.instructions.add(stripped.instructions);
+        start.visitLabel(originalStart);
+        start.visitFrame(Opcodes.F_NEW, 0, new Object[0], 0, new Object[0]);
+        start.visitInsn(Opcodes.NOP); // Keeps two stack map frames from having the same offset.
+        original.instructions.insert(start.instructions);
+        original.tryCatchBlocks.addAll(stripped.tryCatchBlocks);
     }
 
     private static void add(ClassNode node, String name, StaticInitializer from, Predicate<Statement> which) {

@@ -225,18 +225,16 @@ final class TaskAnalysis {
             files.put(ClassPathListCodec.SHARES, new byte[0]);
         }
         addUnlisted(files);
+        var rewriter = new TaskClassRewriter(files, isExternal);
         for (Class<?> home : classes.capturingClasses()) {
             ClassFile file = holdsResource(home) ? ClassFile.of(home) : null;
             if (file != null) {
-                files.put(
-                        ClassFile.pathOf(home.getName().replace('.', '/')),
-                        InitializerStripper.of(ParsedClass.of(file), isExternal));
+                rewriter.strip(ParsedClass.of(file));
             }
         }
-        if (fields != null) {
-            fields.owners()
-                    .forEach(owner ->
-                            files.put(ClassFile.pathOf(owner.name()), InitializerStripper.of(owner, isExternal)));
+        if (fields != null && reachability != null) {
+            fields.owners().forEach(rewriter::strip);
+            rewriter.finish(reachability);
         }
         return CodeJar.of(ReproducibleJarWriter.write(files));
     }

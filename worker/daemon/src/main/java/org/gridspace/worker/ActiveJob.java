@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.ControlEntry;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Holds the state that this worker keeps for one job of one space while it runs the job's tasks. Thread-safe. */
 final class ActiveJob {
     private static final int RESULT_LEASES = 5;
+    private static final long MAX_CHECK_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long DEFAULT_LEASE_MILLIS = 60_000;
     private static final long MIN_LEASE_MILLIS = 1_000;
     private static final long MAX_LEASE_MILLIS = 86_400_000;
@@ -25,7 +27,9 @@ final class ActiveJob {
     private final FileDamageDetector fileDamage = new FileDamageDetector();
     private @Nullable CompletableFuture<Boolean> wantsOutput; // guarded by this
     private volatile Map.@Nullable Entry<String, Map<String, InputEntry>> inputsByHash;
+    private final Map<String, Integer> processGroups = new ConcurrentHashMap<>();
     private volatile boolean over;
+    private volatile boolean isKeptWhileIdle;
     private volatile long taskNanos = -1;
     private volatile long usedAtNanos = System.nanoTime();
     private long checkedAtNanos = usedAtNanos; // confined to the heartbeat
@@ -107,13 +111,23 @@ final class ActiveJob {
         usedAtNanos = System.nanoTime();
     }
 
+    /** Returns the modifiable numbers of the groups of processes for those jars that need more than the first group. */
+    Map<String, Integer> processGroups() {
+        return processGroups;
+    }
+
+    /** Keeps the job and its processes until the job ends, because this worker serves no other program. */
+    void keepWhileIdle() {
+        isKeptWhileIdle = true;
+    }
+
     boolean isIdle(long now, long nanos) {
-        return now - usedAtNanos >= nanos;
+        return !isKeptWhileIdle && now - usedAtNanos >= nanos;
     }
 
     /** Returns whether to check now that the job is still alive. The intervals double while the job has no task here. */
     boolean isCheckDue(long now) {
-        boolean isDue = now - checkedAtNanos >= checkedAtNanos - usedAtNanos;
+        boolean isDue = now - checkedAtNanos >= Math.min(MAX_CHECK_PAUSE_NANOS, checkedAtNanos - usedAtNanos);
         checkedAtNanos = isDue ? now : checkedAtNanos;
         return isDue;
     }

@@ -79,16 +79,23 @@ final class ActiveJobRegistry {
         for (ActiveJob job : jobs.values()) {
             if (job.isIdle(now, idleNanos) && !hasTaskOf(job)) { // keep watching jobs with long-running tasks
                 end(job);
-                continue;
-            } else if (!job.isCheckDue(now) && !hasTaskOf(job)) {
-                continue;
+            } else if (job.isCheckDue(now) || hasTaskOf(job)) {
+                endIfOver(job, at);
             }
-            at.readIfExists(JobEntry.template(job.id()), 0).future().whenComplete((found, failure) -> {
-                if (failure == null && found.isEmpty()) {
-                    over(job);
-                }
-            });
         }
+    }
+
+    /** Checks now which jobs are over, without waiting for the answers. */
+    void checkAll(SpaceClient at) {
+        jobs.values().forEach(job -> endIfOver(job, at));
+    }
+
+    private void endIfOver(ActiveJob job, SpaceClient at) {
+        at.readIfExists(JobEntry.template(job.id()), 0).future().whenComplete((found, failure) -> {
+            if (failure == null && found.isEmpty()) {
+                over(job);
+            }
+        });
     }
 
     private boolean hasTaskOf(ActiveJob job) {

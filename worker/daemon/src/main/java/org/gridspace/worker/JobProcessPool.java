@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,20 +35,23 @@ import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pools sandbox processes that are bound to jobs, and keeps them while their jobs are active. Each process has loaded
- * one jar and runs only tasks of its job that use that jar.
+ * Pools sandbox processes that are bound to jobs, and keeps them while their jobs are active. A process runs the tasks of
+ * all jars of its job that it accepts. A jar that it refuses moves to another <em>group</em> of processes.
  *
- * <p>If memory allows, the pool holds a few more processes than the maximum number of running tasks, so that jobs whose
- * tasks alternate do not evict each other's processes on every task. The processes that have been idle longest are
- * evicted first. Thread-safe.
+ * <p>If memory allows, the pool holds more processes than tasks may run, so that jobs whose tasks alternate do not evict
+ * each other's processes. The processes that have been idle longest are evicted first. Thread-safe.
  */
 final class JobProcessPool implements TaskRunnerProvider {
-    /** Number of sandbox processes allowed in addition to the number of tasks that may run, if memory allows. */
+    /** The number of processes beyond the tasks that may run, above which their actual use of memory is checked. */
     static final int SPARE = 3;
+
+    /** In this group, a process that refuses a jar is replaced. */
+    private static final int LAST_GROUP = 3;
 
     private static final Logger LOG = System.getLogger(JobProcessPool.class.getName());
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BORROW_TIMEOUT = Duration.ofMillis(100);
+    private static final long UNKNOWN_PROCESS_BYTES = 512 << 20;
     private static final long FILE_CHECK_PAUSE_NANOS = 5_000_000;
 
     private final Sandbox usual;
@@ -55,6 +59,10 @@ final class JobProcessPool implements TaskRunnerProvider {
     private final CodeCache code = new CodeCache();
     private final HeapSegmentCache segmentCache = HeapSegmentCache.ofHeap();
     private final InputDownloads inputs;
+
+    /** The hash of the jar for which a thread borrows. The pool creates a process on that thread, from the key alone. */
+    private final ThreadLocal<String> wantedJar = new ThreadLocal<>();
+
     private final Set<JobProcess> alive = ConcurrentHashMap.newKeySet();
     private final Map<ActiveJob, Long> used = new ConcurrentHashMap<>();
     private final GenericKeyedObjectPool<Binding, JobProcess> pool;
@@ -72,7 +80,7 @@ final class JobProcessPool implements TaskRunnerProvider {
      *     influence the tasks that the master has written
      */
     private record Binding(
-            ActiveJob job, String code, SpaceClient client, TaskJdk java, TaskTrust trust, boolean isUnprovenSubtask) {
+            ActiveJob job, int group, SpaceClient client, TaskJdk java, TaskTrust trust, boolean isUnprovenSubtask) {
         /** Returns the job's key if the tasks are trusted, otherwise null. */
         @Nullable
         JobKey key() {
@@ -82,7 +90,8 @@ final class JobProcessPool implements TaskRunnerProvider {
 
     /** A sandbox process and the class path files that it reads. */
     private final class JobProcess {
-        private final ActiveJob job;
+        private final Binding binding;
+        private final Set<String> jars = new HashSet<>(); // confined to the borrower
         private final SandboxProcess sandboxProcess;
         private final ProgramClassPathFiles program;
         private final long fetchNanos; // the time spent on fetching its code
@@ -91,9 +100,9 @@ final class JobProcessPool implements TaskRunnerProvider {
         private long meteredNanos; // guarded by this
         private long nextFileCheckNanos = System.nanoTime(); // guarded by this
 
-        JobProcess(ActiveJob job, SandboxProcess sandboxProcess, ProgramClassPathFiles program, long fetchNanos) {
+        JobProcess(Binding binding, SandboxProcess sandboxProcess, ProgramClassPathFiles program, long fetchNanos) {
             this.fetchNanos = fetchNanos;
-            this.job = job;
+            this.binding = binding;
             this.sandboxProcess = sandboxProcess;
             this.program = program;
         }
@@ -116,7 +125,7 @@ final class JobProcessPool implements TaskRunnerProvider {
             long more = sandboxProcess.processorNanos() - meteredNanos;
             if (more > 0) {
                 meteredNanos += more;
-                used.merge(job, more, Long::sum);
+                used.merge(binding.job, more, Long::sum);
             }
         }
     }
@@ -139,7 +148,9 @@ final class JobProcessPool implements TaskRunnerProvider {
         config.setTestOnBorrow(true);
         config.setTestOnReturn(true);
         config.setTestWhileIdle(true);
-        config.setMinEvictableIdleDuration(IDLE_TIMEOUT);
+        config.setEvictionPolicy(
+                (unused, idle, idleOfKey) -> idle.getIdleDuration().compareTo(IDLE_TIMEOUT) > 0
+                        && (idle.getObject().binding.group > 0 || idleOfKey > places.getAsInt() || isMemoryShort()));
         config.setNumTestsPerEvictionRun(-1);
         config.setJmxEnabled(false);
         this.pool = new GenericKeyedObjectPool<>(new JobProcessFactory(), config);
@@ -150,12 +161,78 @@ final class JobProcessPool implements TaskRunnerProvider {
             throws InterruptedException, IOException, SandboxProcessDiedException, CodeCache.CodeUnavailableException {
 
         boolean isUnprovenSubtask = task.entry().subtask != null && task.trust().key() == null;
-        var binding = new Binding(
-                job, String.valueOf(task.entry().code), client, task.java(), task.trust(), isUnprovenSubtask);
-        JobProcess bound;
+        String jar = String.valueOf(task.entry().code);
+        while (true) {
+            int group = job.processGroups().getOrDefault(jar, 0);
+            JobProcess bound =
+                    borrow(new Binding(job, group, client, task.java(), task.trust(), isUnprovenSubtask), jar);
+            if (!bound.isUsed) {
+                onNewProcess(task, bound);
+            }
+            if (bound.jars.contains(jar) || addJarOrReturn(bound, jar)) {
+                return new Loan(
+                        bound.sandboxProcess,
+                        () -> giveBack(bound),
+                        () -> bound.sandboxProcess.seesInputs() && bound.program.areIntact());
+            }
+        }
+    }
+
+    private void onNewProcess(LeasedTask task, JobProcess bound) {
+        task.timer().onNewProcess(bound.fetchNanos);
+        if (task.java().admission().isProgramsOwn()) {
+            bound.binding.job.keepWhileIdle();
+        }
+        if (size() >= places.getAsInt() + SPARE) { // otherwise many short jobs would pile up processes
+            task.feed().jobs().checkAll(bound.binding.client);
+        }
+    }
+
+    private void giveBack(JobProcess bound) {
+        bound.isUsed = true;
+        pool.returnObject(bound.binding, bound);
+    }
+
+    /** Adds a jar to a borrowed process. If that fails, returns the process to the pool. */
+    private boolean addJarOrReturn(JobProcess bound, String jar)
+            throws InterruptedException, CodeCache.CodeUnavailableException {
+        Binding binding = bound.binding;
+        boolean isAdded = false;
+        try {
+            isAdded = bound.sandboxProcess.addJar(jar, code.jar(binding.client, binding.job.id(), jar));
+            if (isAdded) {
+                bound.jars.add(jar);
+            } else if (binding.group < LAST_GROUP) {
+                binding.job.processGroups().merge(jar, binding.group + 1, Math::max);
+            } else {
+                bound.sandboxProcess.close();
+            }
+        } catch (SandboxProcessDiedException e) {
+            LOG.log(Level.DEBUG, "A sandbox process died while it added a jar; using another process", e);
+        } finally {
+            if (!isAdded) {
+                giveBack(bound);
+            }
+        }
+        return isAdded;
+    }
+
+    /** Checks the actual use of memory, because the limits of a local grid's processes exceed the machine's memory. */
+    private boolean isMemoryShort() {
+        long usedBytes = 0;
+        for (JobProcess each : alive) {
+            long bytes = each.sandboxProcess.peakMemoryBytes();
+            usedBytes += bytes < 0 ? UNKNOWN_PROCESS_BYTES : bytes;
+        }
+        return usedBytes > MachineMemory.threeQuarters() / 2;
+    }
+
+    private JobProcess borrow(Binding binding, String jar)
+            throws InterruptedException, IOException, SandboxProcessDiedException, CodeCache.CodeUnavailableException {
+        wantedJar.set(jar);
         evictionLock.readLock().lockInterruptibly();
         try {
-            bound = pool.borrowObject(binding);
+            return pool.borrowObject(binding);
         } catch (InterruptedException
                 | IOException
                 | SandboxProcessDiedException
@@ -169,16 +246,6 @@ final class JobProcessPool implements TaskRunnerProvider {
         } finally {
             evictionLock.readLock().unlock();
         }
-        if (!bound.isUsed) {
-            task.timer().onNewProcess(bound.fetchNanos);
-        }
-        return new Loan(
-                bound.sandboxProcess,
-                () -> {
-                    bound.isUsed = true;
-                    pool.returnObject(binding, bound);
-                },
-                () -> bound.sandboxProcess.seesInputs() && bound.program.areIntact());
     }
 
     /** Borrows unused processes from the sandbox and loads a job's code into them. */
@@ -190,7 +257,7 @@ final class JobProcessPool implements TaskRunnerProvider {
                         CodeCache.CodeUnavailableException {
             Sandbox sandbox = binding.java.sandbox();
             long startNanos = System.nanoTime();
-            byte[] jar = code.jar(binding.client, binding.job.id(), binding.code);
+            byte[] jar = code.jar(binding.client, binding.job.id(), wantedJar.get());
             long jarNanos = System.nanoTime() - startNanos;
             try {
                 return load(binding, jar, jarNanos, sandbox);
@@ -226,7 +293,8 @@ final class JobProcessPool implements TaskRunnerProvider {
             SandboxProcess sandboxProcess = null;
             boolean isLoaded = false;
             try {
-                if (size() > Math.min(places.getAsInt() + SPARE, usual.maxProcesses())) { // includes the new process
+                if (size() > usual.maxProcesses() // includes the new process
+                        || size() > places.getAsInt() + SPARE && isMemoryShort()) {
                     pool.clearOldest();
                 }
                 sandboxProcess = sandbox.borrow(BORROW_TIMEOUT, options);
@@ -235,12 +303,13 @@ final class JobProcessPool implements TaskRunnerProvider {
                     sandboxProcess = sandbox.borrow(BORROW_TIMEOUT, options);
                 }
                 sandboxProcess.load(
-                        binding.code,
+                        wantedJar.get(),
                         jar,
                         program.paths().stream().map(sandbox::pathInSandbox).toList(),
                         key == null ? null : key.sandboxKeys());
                 isLoaded = true;
-                var bound = new JobProcess(binding.job, sandboxProcess, program, fetchNanos);
+                var bound = new JobProcess(binding, sandboxProcess, program, fetchNanos);
+                bound.jars.add(wantedJar.get());
                 alive.add(bound);
                 return bound;
             } finally {
@@ -337,7 +406,7 @@ final class JobProcessPool implements TaskRunnerProvider {
     }
 
     /**
-     * Evicts processes that have died or have been idle for 30 seconds. Does nothing while a process is being borrowed
+     * Evicts processes that have died, and surplus ones after 30 idle seconds. Does nothing while a process is being borrowed
      * or started.
      */
     @Override

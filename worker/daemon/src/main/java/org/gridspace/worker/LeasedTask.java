@@ -17,14 +17,11 @@ import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.job.QueuedTaskEntry;
-import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.SubtaskResultEntry;
-import org.gridspace.travel.TaskDataKey;
 import org.gridspace.vocabulary.DualClockTime;
-import org.gridspace.worker.legacy.LegacyProtocol;
 import org.gridspace.worker.protocol.JobProtocol;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskRunner;
@@ -370,7 +367,7 @@ final class LeasedTask {
         return stop;
     }
 
-    /** Stops the task and kills its sandbox process if it is running. Only the first reason is kept. */
+    /** Stops the task. Its sandbox process may survive only a cancellation. Only the first reason is kept. */
     void stop(StopReason why) {
         TaskRunner victim;
         synchronized (this) {
@@ -380,6 +377,10 @@ final class LeasedTask {
             stop = why;
             victim = child;
             notifyAll();
+            if (victim != null && why == StopReason.CANCELLED) { // under the lock, so that it hits no later task
+                victim.cancel(Objects.requireNonNull(entry.number));
+                return;
+            }
         }
         if (victim != null) {
             victim.close();
@@ -534,18 +535,12 @@ final class LeasedTask {
             JobDescriptor its = job;
             return its == null ? result : its.protocol().toEntry(result, entry, trust.key());
         }
-        SubtaskResultEntry own = SubtaskResultEntry.template(result.job, root, subtask);
-        own.returned = ResultEntry.Kind.RETURNED.toString().equals(result.kind);
-        own.value = result.value;
-        own.message = result.className == null ? result.message : result.className + ": " + result.message;
-        if (!(taken.held().entry() instanceof QueuedTaskEntry)) {
-            return LegacyProtocol.toOldEntry(own);
-        }
-        JobKey key = trust.key();
-        if (key != null && result.value != null) {
-            own.value = new TaskDataKey(key.taskDataKey()).sign(TaskDataKey.SUBTASK_RESULT, subtask, result.value);
-        }
-        return own;
+        return ResultEntryFactory.ofSubtask(
+                SubtaskResultEntry.template(result.job, root, subtask),
+                subtask,
+                result,
+                taken.held().entry(),
+                trust.key());
     }
 
     /** Batches the requests that {@code asking} makes; see {@link Held#together}. */

@@ -105,7 +105,7 @@ public final class ChildMain {
     }
 
     /**
-     * Reads and dispatches frames until the pipe closes.
+     * Reads and dispatches frames until the pipe closes, or a cancelled task cannot be stopped otherwise.
      *
      * @param out the writer for the main thread's replies; the task thread has its own on the same pipe
      */
@@ -121,6 +121,7 @@ public final class ChildMain {
             } else if (frame.type() == FrameType.PING) {
                 out.begin(FrameType.PONG).longNumber(frame.longNumber()).send();
             } else if (frame.type() == FrameType.LOAD
+                    || frame.type() == FrameType.ADD_JAR
                     || frame.type() == FrameType.UNLOAD
                     || frame.type() == FrameType.RUN
                     || frame.type() == FrameType.RUN_BATCH) {
@@ -130,6 +131,10 @@ public final class ChildMain {
                 }
                 hasCode = frame.type() != FrameType.UNLOAD;
                 tasks.submit(frame);
+            } else if (frame.type() == FrameType.CANCEL) {
+                if (!tasks.cancel(frame.number())) {
+                    return;
+                }
             } else if (frame.type() == FrameType.ANSWER && tasksStarted) {
                 spaceProvider.deliverReply(frame.longNumber(), frame.rest());
             } else {

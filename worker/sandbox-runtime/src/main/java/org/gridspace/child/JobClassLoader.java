@@ -3,10 +3,13 @@ package org.gridspace.child;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.JarURLConnection;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.security.AccessController;
+import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.security.PermissionCollection;
 import java.security.PrivilegedAction;
@@ -15,17 +18,20 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.jar.Manifest;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.travel.ClassPathListCodec;
+import org.gridspace.travel.RewrittenClasses;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.WarningReceiver;
+import org.gridspace.travel.allow.TaskCodeClasses;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.weaving.LocatedClassFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a job's classes from the job's jar or else from the program's class path. All classes get the job's fixed set
+ * Loads a job's classes from the job's jars or else from the program's class path. All classes get the job's fixed set
  * of permissions, without consulting the security policy. Thread-safe.
  */
 final class JobClassLoader extends URLClassLoader {
@@ -34,6 +40,8 @@ final class JobClassLoader extends URLClassLoader {
     }
 
     private final JobJar code;
+    private final JobClassFiles files;
+    private final LibraryClasses libraries = new LibraryClasses(this);
     private final TaskApiClassLoader exposed;
     private final ProtectionDomain domain;
     /** Null if the program has no shared objects. */
@@ -60,6 +68,7 @@ final class JobClassLoader extends URLClassLoader {
         super("job", program, parent);
         this.exposed = parent;
         this.code = code;
+        this.files = new JobClassFiles(code);
         this.domain = domain;
         this.warnings = code.entry(WarningReceiver.FAILS_FILE) == null
                 ? WarningReceiver.showing(new WarningPrinter())
@@ -69,6 +78,38 @@ final class JobClassLoader extends URLClassLoader {
         this.hasQuorum = code.entry(TaskDataKey.QUORUM_FILE) != null;
         EnvironmentApplier.setAssertions(code, this);
         this.guard = TaskDataGuard.of(code, this, taskDataKey);
+    }
+
+    /** Adds another jar of the job, or returns false if its tasks need another process. */
+    boolean add(JobJar jar) {
+        byte[] named = jar.entry(TaskCodeClasses.FILE);
+        if (guard == null || named == null || hasFailedInitializer() || !files.add(jar)) {
+            return false;
+        }
+        guard.add(TaskCodeClasses.decode(named));
+        libraries.forget();
+        return true;
+    }
+
+    /** Such a class is unusable in this process, even for a task that ships its fields. */
+    private boolean hasFailedInitializer() {
+        try {
+            for (String name : files.initializedClasses()) {
+                Class.forName(name.replace('/', '.'), true, this);
+            }
+            return false;
+        } catch (ClassNotFoundException | LinkageError e) {
+            return true;
+        }
+    }
+
+    /** Returns whether a class whose fields a task ships has run its original initializer for an earlier task. */
+    boolean hasInitializedItself(Class<?> type) {
+        return files.initializedClasses().contains(type.getName().replace('.', '/'));
+    }
+
+    LibraryClasses libraries() {
+        return libraries;
     }
 
     @Nullable
@@ -117,23 +158,66 @@ final class JobClassLoader extends URLClassLoader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         String path = name.replace('.', '/').concat(".class");
-        byte[] bytes = code.entry(path);
+        byte[] bytes = files.load(path);
         try {
             if (woven != null) {
                 return findWoven(name, path, bytes, woven);
             }
-            return bytes == null ? super.findClass(name) : defineClass(name, bytes, 0, bytes.length, domain);
+            return bytes == null ? super.findClass(name) : defineFromJar(name, path, bytes);
         } catch (LinkageError e) {
             lastInvalidClass = name;
             throw e;
         }
     }
 
+    /** A class that replaces one of the class path keeps that class's code source, signers and package attributes. */
+    private Class<?> defineFromJar(String name, String path, byte[] bytes) {
+        CodeSource source = AccessController.doPrivileged(new FindOriginalAction(name, path));
+        return source == null
+                ? defineClass(name, bytes, 0, bytes.length, domain)
+                : defineClass(name, bytes, 0, bytes.length, source);
+    }
+
+    /** Defines the package of a class on the class path, and returns the class's source, or null if it is not there. */
+    private final class FindOriginalAction implements PrivilegedAction<@Nullable CodeSource> {
+        private final String packageName;
+        private final String path;
+
+        FindOriginalAction(String name, String path) {
+            this.packageName = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+            this.path = path;
+        }
+
+        @Override
+        public @Nullable CodeSource run() {
+            URL url = JobClassLoader.super.findResource(path);
+            if (url == null) {
+                return null;
+            }
+            try {
+                if (url.getProtocol().equals("file")) {
+                    URL directory = new URL(url, "./".concat("../".repeat(path.split("/", -1).length - 1)));
+                    return new CodeSource(directory, (CodeSigner[]) null);
+                }
+                var jar = (JarURLConnection) url.openConnection();
+                try (InputStream in = jar.getInputStream()) {
+                    in.transferTo(OutputStream.nullOutputStream()); // The signers are known only afterwards.
+                    Manifest manifest = jar.getManifest();
+                    if (manifest != null && !packageName.isEmpty() && getDefinedPackage(packageName) == null) {
+                        definePackage(packageName, manifest, jar.getJarFileURL());
+                    }
+                    return new CodeSource(jar.getJarFileURL(), jar.getJarEntry().getCodeSigners());
+                }
+            } catch (IOException | IllegalArgumentException e) {
+                return null; // The file is unreadable, or another thread has just defined the package.
+            }
+        }
+    }
+
     private Class<?> findWoven(String name, String path, byte @Nullable [] bytes, JobClassWeaver weaving)
             throws ClassNotFoundException {
         if (bytes != null) {
-            byte[] wovenBytes = weaving.weave(bytes);
-            return defineClass(name, wovenBytes, 0, wovenBytes.length, domain);
+            return defineFromJar(name, path, weaving.weave(bytes));
         }
         URL url = super.findResource(path);
         if (url == null) {
@@ -153,7 +237,12 @@ final class JobClassLoader extends URLClassLoader {
 
     @Override
     public @Nullable InputStream getResourceAsStream(String name) {
-        byte[] bytes = code.entry(name);
+        if (name.startsWith(RewrittenClasses.INITIALIZE)) {
+            return files.choosesOriginalInitializer(name.substring(RewrittenClasses.INITIALIZE.length()))
+                    ? InputStream.nullInputStream()
+                    : null;
+        }
+        byte[] bytes = files.entry(name);
         return bytes == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(bytes);
     }
 

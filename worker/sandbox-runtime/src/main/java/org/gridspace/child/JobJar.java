@@ -8,8 +8,10 @@ import java.security.CodeSource;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.cert.Certificate;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
@@ -90,5 +92,10 @@ final class JobJar {
     /** Returns the content of an entry, or null if there is no such entry. */
     byte @Nullable [] entry(String name) {
         return entries.get(name);
+    }
+
+    /** Returns the names of all entries. */
+    Set<String> names() {
+        return Collections.unmodifiableSet(entries.keySet());
     }
 }

@@ -34,6 +34,7 @@ final class JobTaskExecutor {
     private final CapturedOutput output;
     private final List<Permission> granted;
     private final JobSpaceProvider door;
+    private final SandboxBatchHost batchHost = new SandboxBatchHost();
     private @Nullable JobClassLoader loader;
     private @Nullable AccessControlContext context;
     private @Nullable ProgramStateRestorer program;
@@ -63,6 +64,10 @@ final class JobTaskExecutor {
                 .newInstance(permit.target(), permit.actions().isEmpty() ? null : permit.actions());
     }
 
+    SandboxBatchHost batchHost() {
+        return batchHost;
+    }
+
     ThreadGroup group() {
         return group;
     }
@@ -72,6 +77,8 @@ final class JobTaskExecutor {
         JobClassLoader code = loader;
         if (frame.type() == FrameType.LOAD && code == null) {
             load(frame, out);
+        } else if (frame.type() == FrameType.ADD_JAR && code != null) {
+            addJar(frame, code, out);
         } else if (frame.type() == FrameType.UNLOAD && code != null) {
             loader = null;
             context = null;
@@ -116,16 +123,18 @@ final class JobTaskExecutor {
         JobClassLoader code = Objects.requireNonNull(loader);
         AccessControlContext accessContext = Objects.requireNonNull(context);
         output.begin();
+        batchHost.setTask(number);
         Subtasks.reset();
         Thread.currentThread().setName("gridspace-task-".concat(Integer.toString(number)));
         door.open(jobHigh, jobLow, number, accessContext, code);
         ProgramStateRestorer state = program == null ? new ProgramStateRestorer(code) : program;
         program = state;
         run(
-                new TaskInvocation(task, jobHigh, jobLow, number, code, state, settings.resultBytes(), out),
+                new TaskInvocation(task, jobHigh, jobLow, number, code, state, batchHost, settings.resultBytes(), out),
                 accessContext,
                 out,
                 exitHandler);
+        batchHost.setTask(-1);
         output.end();
     }
 
@@ -148,6 +157,18 @@ final class JobTaskExecutor {
             }
             context = new AccessControlContext(new ProtectionDomain[] {domain});
             out.begin(FrameType.LOADED);
+        } catch (IOException e) {
+            out.begin(FrameType.REFUSED).text(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void addJar(Frame frame, JobClassLoader code, FrameOutput out) {
+        try {
+            if (code.add(JobJar.unpack(frame.text(), frame.rest()))) {
+                out.begin(FrameType.LOADED);
+            } else {
+                out.begin(FrameType.REFUSED).text("its classes or settings differ from those of earlier tasks");
+            }
         } catch (IOException e) {
             out.begin(FrameType.REFUSED).text(String.valueOf(e.getMessage()));
         }

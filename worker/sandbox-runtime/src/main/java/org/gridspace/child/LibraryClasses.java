@@ -26,4 +26,9 @@ final class LibraryClasses implements GraphSnapshot.Scope {
         }
         return isLibrary;
     }
+
+    /** Discards the answers so far, because another jar may have named more of the program's packages. */
+    void forget() {
+        known.clear();
+    }
 }

@@ -50,6 +50,7 @@ final class ProgramStateRestorer {
     private final Map<String, Object> stored = new HashMap<>();
     private final Set<String> recreatedFields = new HashSet<>();
     private final Set<String> initializedClasses = new HashSet<>();
+    private final Set<String> shippedFields = new HashSet<>();
     private final Set<String> assignedFields = new HashSet<>();
     private final SettingHashCache settingHashes = new SettingHashCache();
     private final FlatObjectSerializer.Reader flatObjects;
@@ -66,7 +67,7 @@ final class ProgramStateRestorer {
 
     ProgramStateRestorer(JobClassLoader loader, LargeValueCopyCache.Inputs inputs) {
         this.loader = loader;
-        var libraries = new LibraryClasses(loader);
+        LibraryClasses libraries = loader.libraries();
         this.flatObjects = new FlatObjectSerializer.Reader(loader);
         this.copies = new LargeValueCopyCache(loader, libraries, inputs, ReadHooks.TRUSTING);
         this.mutations =
@@ -311,6 +312,9 @@ final class ProgramStateRestorer {
 
     private void set(FieldSetter[] setters) {
         for (FieldSetter setter : setters) {
+            if (shippedFields.add(setter.key) && loader.hasInitializedItself(setter.owner)) {
+                assignedFields.add(setter.key); // The program's null must replace the initializer's value.
+            }
             boolean isGiven =
                     setter.value == null ? assignedFields.remove(setter.key) : assignedFields.add(setter.key) | true;
             if (setter.mode != TaskEnvelope.RECREATED && isGiven) {
@@ -322,7 +326,7 @@ final class ProgramStateRestorer {
     private boolean recreate(FieldSetter[] setters) {
         boolean any = false;
         for (FieldSetter setter : setters) {
-            if (initializedClasses.add(setter.owner.getName())) {
+            if (initializedClasses.add(setter.owner.getName()) && !loader.hasInitializedItself(setter.owner)) {
                 runSideEffects(setter.owner);
             }
             if (setter.mode == TaskEnvelope.RECREATED && recreatedFields.add(setter.key)) {

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.gridspace.child.protocol.UntrustedDataException;
 import org.gridspace.code.stored.SharedValueFormat;
@@ -44,8 +45,10 @@ final class TaskDataGuard implements WriteHooks {
     private final boolean hasQuorum;
     private final DeserializationHookPolicy hooks;
     private final ResultAllowList allowed;
-    private final Predicate<Class<?>> program;
-    private final StaticFieldIndex staticFields;
+    private final Set<String> named = ConcurrentHashMap.newKeySet();
+    private final Set<String> packages = ConcurrentHashMap.newKeySet();
+    private final Predicate<Class<?>> program = TaskCodeClasses.program(packages);
+    private volatile StaticFieldIndex staticFields;
 
     private TaskDataGuard(JobJar jar, JobClassLoader loader, byte @Nullable [] keys, TaskCodeClasses code) {
         this.loader = loader;
@@ -54,18 +57,19 @@ final class TaskDataGuard implements WriteHooks {
                 ? null
                 : new TaskDataKey(Arrays.copyOfRange(keys, TaskDataKey.KEY_BYTES, keys.length));
         this.hasQuorum = jar.entry(TaskDataKey.QUORUM_FILE) != null;
-        this.hooks = new DeserializationHookPolicy(code.program(), ClassPatterns.decode(jar.entry(ClassPatterns.FILE)));
-        this.allowed = new ResultAllowList(hooks, code.named(), loader);
-        this.program = code.program();
-        this.staticFields = new StaticFieldIndex(loader, new IsUsedByTask(code.named()));
+        this.hooks = new DeserializationHookPolicy(program, ClassPatterns.decode(jar.entry(ClassPatterns.FILE)));
+        this.allowed = new ResultAllowList(hooks, named, loader);
+        add(code);
+    }
+
+    /** Adds the classes that the tasks of one jar refer to. */
+    void add(TaskCodeClasses code) {
+        named.addAll(code.named());
+        packages.addAll(code.programPackages());
+        staticFields = new StaticFieldIndex(loader, new IsUsedByTask());
     }
 
     private final class IsUsedByTask implements Predicate<Class<?>> {
-        private final Set<String> named;
-
-        IsUsedByTask(Set<String> named) {
-            this.named = named;
-        }
 
         @Override
         public boolean test(Class<?> type) {

@@ -15,6 +15,7 @@ import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.task.Subtasks;
 import org.gridspace.travel.ResultHeader;
+import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
     private final JobClassLoader loader;
     private final ResultOutputStream result;
     private final ProgramStateRestorer program;
+    private final SandboxBatchHost batchHost;
     private final int number;
     private boolean deserialized;
 
@@ -47,9 +49,11 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
             int number,
             JobClassLoader loader,
             ProgramStateRestorer program,
+            SandboxBatchHost batchHost,
             int resultBytes,
             FrameOutput out) {
         this.program = program;
+        this.batchHost = batchHost;
         this.number = number;
         this.task = task;
         this.jobHigh = jobHigh;
@@ -109,6 +113,11 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
     }
 
     private @Nullable Object call(@Nullable Object body) throws Exception {
+        if (body instanceof MapBatch batch) {
+            deserialized = true;
+            return batch.call(batchHost);
+        }
+        batchHost.onOtherTask();
         if (body instanceof Callable<?> callable) {
             deserialized = true;
             return callable.call();

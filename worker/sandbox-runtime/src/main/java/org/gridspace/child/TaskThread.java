@@ -60,4 +60,9 @@ final class TaskThread extends Thread {
         pendingFrame = null; // Cleared before the reply is sent, because the next request may follow immediately.
         exitHandler.sendReply(out);
     }
+
+    /** See {@link SandboxBatchHost#cancel}. */
+    boolean cancel(int task) {
+        return job.batchHost().cancel(task);
+    }
 }

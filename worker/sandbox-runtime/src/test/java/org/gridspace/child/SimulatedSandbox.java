@@ -60,12 +60,18 @@ final class SimulatedSandbox {
 
     /** Runs a task and returns its serialized result. */
     byte[] run(byte[] task) throws Exception {
-        var invocation = new TaskInvocation(task, 0, 0, 0, loader, state, MAX_RESULT_BYTES, null);
+        var invocation =
+                new TaskInvocation(task, 0, 0, 0, loader, state, new SandboxBatchHost(), MAX_RESULT_BYTES, null);
         try {
             invocation.run();
         } finally {
             Subtasks.reset();
         }
         return invocation.result().toByteArray();
+    }
+
+    /** Adds the jar of another task, or returns false if that task needs another sandbox. */
+    boolean add(PackedTask task) throws IOException {
+        return loader.add(JobJar.unpack(task.code().sha256(), task.code().bytes()));
     }
 }

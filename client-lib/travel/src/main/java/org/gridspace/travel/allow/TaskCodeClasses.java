@@ -56,7 +56,12 @@ public record TaskCodeClasses(Set<String> programPackages, Set<String> named) {
 
     /** Returns a test for the classes of the program: those in its packages, and those in directories. */
     public Predicate<Class<?>> program() {
-        return new InPackages(programPackages);
+        return program(programPackages);
+    }
+
+    /** Like {@link #program()}, for a set of packages that may grow. */
+    public static Predicate<Class<?>> program(Set<String> packages) {
+        return new InPackages(packages);
     }
 
     private static final class InPackages implements Predicate<Class<?>> {

@@ -69,15 +69,20 @@ public final class MapBatch implements Callable<@Nullable Object> {
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "NullAway", "checkstyle:IllegalCatch"}) // the function may take null and throw
     public @Nullable Object call() throws Exception {
+        return call(new BatchHost() {});
+    }
+
+    /** Runs the batch. */
+    @SuppressWarnings({"unchecked", "NullAway", "checkstyle:IllegalCatch"}) // the function may take null and throw
+    public @Nullable Object call(BatchHost host) throws Exception {
         var mapper = (GridFunction<@Nullable Object, @Nullable Object>) function;
         if (has(BARE)) {
             return mapper.apply(elements.get(0));
         }
         var output = new BatchOutput((BinaryOperator<@Nullable Object>) reducer);
         long startNanos = System.nanoTime();
-        for (int i = 0; i < elements.size() && (i == 0 || !mustStop(output, startNanos)); i++) {
+        for (int i = 0; i < elements.size() && (i == 0 || !host.isCancelled() && !mustStop(output, startNanos)); i++) {
             try {
                 output.add(mapper.apply(elements.get(i)));
             } catch (Exception | AssertionError | StackOverflowError e) {

@@ -32,4 +32,13 @@ final class ReplyPipe implements TaskRequestHandler.ReplyChannel {
     public void kill(String what) {
         exitState.kill(new ExitReason(what));
     }
+
+    /** Tells the process that a task has been cancelled. May block. */
+    synchronized void cancel(int task) {
+        try {
+            out.begin(FrameType.CANCEL).number(task).send();
+        } catch (IOException e) {
+            exitState.kill(ExitReason.CLOSED);
+        }
+    }
 }

@@ -16,6 +16,9 @@ final class SandboxCall {
     private static final long CPU_CHECK_NANOS = 30_000_000;
 
     private static final long FIRST_BATCH_CPU_CHECK_NANOS = 200_000_000;
+    /** The time that a cancelled batch of a mapping gets to finish its current element. */
+    private static final long CANCEL_GRACE_NANOS = 3_000_000_000L;
+
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
     private final Thread caller = Thread.currentThread();
@@ -73,6 +76,14 @@ final class SandboxCall {
     /** Records that the next task of a batch has started. Each task gets the full wall time. */
     void startNextTask(long nowNanos) {
         deadlineNanos = nowNanos + longestNanos;
+    }
+
+    /** Shortens the remaining wall time of a cancelled task to a grace period. */
+    void cancel() {
+        long graceEndNanos = System.nanoTime() + CANCEL_GRACE_NANOS;
+        if (!isOverdue(graceEndNanos)) {
+            deadlineNanos = graceEndNanos;
+        }
     }
 
     /** Returns whether the request or the current task has used up its wall time. */

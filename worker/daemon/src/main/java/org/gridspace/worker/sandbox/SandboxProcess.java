@@ -18,8 +18,6 @@ import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
 import org.gridspace.child.protocol.JvmCrashException;
 import org.gridspace.child.protocol.SandboxProcessSettings;
-import org.gridspace.failure.DeathCertificate;
-import org.gridspace.policy.Resource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -237,6 +235,27 @@ public final class SandboxProcess implements TaskRunner {
         loaded = loading.age();
     }
 
+    /** Adds another jar of the loaded job. Returns false if the jar's tasks need another process. */
+    public boolean addJar(String sha256, byte[] jar) throws SandboxProcessDiedException {
+        FrameOutput request = out.begin(FrameType.ADD_JAR).text(sha256).rest(jar, jar.length);
+        SandboxCall adding = SandboxCall.request(PING_TIMEOUT, "did not respond");
+        return exchange(request, adding, SMALL_FRAME, FrameType.LOADED, FrameType.REFUSED)
+                        .type()
+                == FrameType.LOADED;
+    }
+
+    @Override
+    public void cancel(int task) {
+        SandboxCall running = call;
+        if (running == null) {
+            close(); // the task may not have been sent yet
+        } else {
+            running.cancel();
+            context.watchdog()
+                    .runOnHelperThread(() -> new ReplyPipe(process.getOutputStream(), exitState).cancel(task));
+        }
+    }
+
     /**
      * Runs one task to completion. Interrupting the caller kills the process.
      *
@@ -387,16 +406,7 @@ public final class SandboxProcess implements TaskRunner {
             parts.writeBytes(value);
             return new TaskReply.Returned(parts.toByteArray());
         }
-        TaskReply reply = frame.type() == FrameType.THREW
-                ? new TaskReply.Threw(
-                        cut(frame.text(), SandboxProcessSettings.MAX_MESSAGE),
-                        cutOrNull(frame.textOrNull()),
-                        cut(frame.text(), SandboxProcessSettings.MAX_TRACE),
-                        frame.bytes())
-                : new TaskReply.NotLoadable(
-                        cut(frame.text(), SandboxProcessSettings.MAX_MESSAGE),
-                        cut(frame.text(), SandboxProcessSettings.MAX_MESSAGE));
-        frame.end();
+        TaskReply reply = FailureFrames.reply(frame);
         if (reply instanceof TaskReply.Threw threw) {
             onException.accept(threw);
         }
@@ -413,23 +423,8 @@ public final class SandboxProcess implements TaskRunner {
 
     /** Handles the process's report that it has reached a limit and is exiting. */
     private SandboxProcessDiedException limit(Frame frame) throws BadFrameException {
-        String label = frame.text();
-        String detail = DeathCertificate.cleaned(frame.text(), DeathCertificate.MAX_LINE);
-        String trace = frame.textOrNull();
-        frame.end();
-        Resource limit = Resource.named(label)
-                .orElseThrow(() -> new BadFrameException("the sandbox process reported an unknown limit name"));
-        exitState.ending(ExitReason.reported(
-                limit, detail, trace == null ? null : cut(trace, SandboxProcessSettings.MAX_TRACE)));
+        exitState.ending(FailureFrames.limit(frame));
         return exitState.awaitDeath();
-    }
-
-    private static String cut(String text, int most) {
-        return text.length() <= most ? text : text.substring(0, most);
-    }
-
-    private static @Nullable String cutOrNull(@Nullable String text) {
-        return text == null ? null : cut(text, SandboxProcessSettings.MAX_MESSAGE);
     }
 
     /** Sends a frame and reads the reply. */

@@ -44,6 +44,11 @@ public interface TaskRunner extends AutoCloseable {
     /** Returns whether the task is running on a core or waiting for one. */
     boolean isComputing();
 
+    /** Stops the running task, which has the given number. The runner stays usable if the task can end by itself soon. */
+    default void cancel(int task) {
+        close();
+    }
+
     /** Stops the current task and runs no further tasks. Idempotent. */
     @Override
     void close();

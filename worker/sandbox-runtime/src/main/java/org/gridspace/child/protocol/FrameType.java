@@ -99,7 +99,19 @@ public enum FrameType {
      * may follow only a frame that ended a task or a request. After any other frame, even a {@link #PONG}, the running
      * task is the last.
      */
-    NEXT;
+    NEXT,
+
+    /**
+     * To a sandbox process that has a job: add another jar of that job. Contains the jar's SHA-256 in hexadecimal and its
+     * bytes. The reply is {@link #LOADED}, or {@link #REFUSED} if the jar's tasks need another process.
+     */
+    ADD_JAR,
+
+    /**
+     * To the sandbox process, at any time: the task with the given number has been cancelled. A batch of a mapping then
+     * returns after its current element. For any other running task, the process exits.
+     */
+    CANCEL;
 
     private static final FrameType[] ALL = values();
 

@@ -1,0 +1,9 @@
+package org.gridspace.travel.batch;
+
+/** Connects a {@link MapBatch} with the process that runs it. The defaults suit a batch that runs on a plain thread. */
+public interface BatchHost {
+    /** Returns whether the batch's result is no longer wanted. */
+    default boolean isCancelled() {
+        return false;
+    }
+}

@@ -1,0 +1,40 @@
+package org.gridspace.child;
+
+import java.util.concurrent.CancellationException;
+import org.gridspace.travel.batch.BatchHost;
+
+/** Serves the batches of mappings in a sandbox process. Confined to the task thread, except for {@link #cancel}. */
+final class SandboxBatchHost implements BatchHost {
+    private int number = -1; // guarded by this, as is the next field
+    private boolean isUnstoppable;
+    private volatile boolean isCancelled;
+
+    /** Records that a task of any kind is about to be deserialized, or with -1 that it has ended. */
+    synchronized void setTask(int task) {
+        number = task;
+        isUnstoppable = false;
+        isCancelled = false;
+    }
+
+    /** Records that the task is not a batch, just before it runs. */
+    synchronized void onOtherTask() {
+        if (isCancelled) {
+            throw new CancellationException();
+        }
+        isUnstoppable = true;
+    }
+
+    /** Asks a task to stop, if it is still running. Returns false if only the end of the process can stop it. */
+    synchronized boolean cancel(int task) {
+        if (task != number) {
+            return true;
+        }
+        isCancelled = true;
+        return !isUnstoppable;
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return isCancelled;
+    }
+}
