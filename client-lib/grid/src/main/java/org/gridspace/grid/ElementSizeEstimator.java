@@ -5,10 +5,10 @@ import java.io.OutputStream;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
+import org.gridspace.graph.GraphSizeEstimator;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.SharedObject;
-import org.gridspace.travel.batch.PackedValues;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ final class ElementSizeEstimator {
     private long seen;
 
     long bytesOf(@Nullable Object element) {
-        long known = PackedValues.knownBytes(element);
+        long known = GraphSizeEstimator.knownBytes(element);
         if (known >= 0) {
             return known;
         }
@@ -60,7 +60,7 @@ final class ElementSizeEstimator {
             if (previous.contains(object) || object instanceof SharedObject) {
                 return null;
             }
-            long known = PackedValues.knownBytes(object);
+            long known = GraphSizeEstimator.knownBytes(object);
             bytes += Math.max(0, known);
             return known < 0 ? object : null;
         }

@@ -10,6 +10,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.common.Unreachable;
 import org.gridspace.grid.MapBatchResult.Part;
 import org.gridspace.grid.MapPlan.Delivery;
 import org.gridspace.task.GridFunction;
@@ -83,10 +84,6 @@ final class LazyMapping<R extends @Nullable Object> implements Mapping<R> {
         return new MapPlan(function, reducer, delivery, isOrdered, batchSize, progress);
     }
 
-    private MapRun run(MapPlan plan) {
-        return new MapRun(target, plan, source.sequential().spliterator());
-    }
-
     @Override
     public List<R> toList() {
         List<R> results = new ArrayList<>();
@@ -104,13 +101,16 @@ final class LazyMapping<R extends @Nullable Object> implements Mapping<R> {
     }
 
     private void forEach(MapPlan plan, Consumer<R> action) {
-        try (source;
-                MapRun run = run(plan)) {
-            for (Part part = run.next(); part != null; part = run.next()) {
-                for (int i = 0; i < part.values().size(); i++) {
-                    action.accept(valueAt(part, i));
+        var reader = new CallerSourceReader(
+                source, source.sequential().spliterator(), new ElementBuffer(target.serializes()));
+        try (var run = new MapRun(target, plan, reader, new RunningBatches())) {
+            reader.push(() -> {
+                for (Part part = run.next(); part != null; part = run.next()) {
+                    for (int i = 0; i < part.values().size(); i++) {
+                        action.accept(valueAt(part, i));
+                    }
                 }
-            }
+            });
         }
     }
 
@@ -133,7 +133,18 @@ final class LazyMapping<R extends @Nullable Object> implements Mapping<R> {
     }
 
     private <V extends @Nullable Object> Stream<V> stream(Delivery delivery, View<V> view) {
-        var results = new Results<>(run(start(delivery, null)), view);
+        MapPlan plan = start(delivery, null);
+        Spliterator<?> elements = source.sequential().spliterator();
+        var buffer = new ElementBuffer(target.serializes());
+        var running = new RunningBatches();
+        SourceReader reader = target.serializes() && ThreadedSourceReader.suits(elements)
+                ? new ThreadedSourceReader(source, elements, buffer, running::wake)
+                : new CallerSourceReader(source, elements, buffer);
+        var run = new MapRun(target, plan, reader, running);
+        if (reader instanceof ThreadedSourceReader threaded) {
+            Unreachable.then(run, threaded::stop); // the program may drop the stream without closing it
+        }
+        var results = new Results<>(run, view);
         return StreamSupport.stream(results, false).onClose(results::close);
     }
 
@@ -174,7 +185,6 @@ final class LazyMapping<R extends @Nullable Object> implements Mapping<R> {
 
         void close() {
             run.close();
-            source.close();
         }
     }
 }

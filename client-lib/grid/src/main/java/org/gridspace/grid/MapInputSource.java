@@ -3,11 +3,6 @@ package org.gridspace.grid;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.Spliterator;
-import java.util.Spliterators;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import org.gridspace.travel.batch.PackedValues;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,36 +10,24 @@ import org.jspecify.annotations.Nullable;
  * first, followed by new elements from the program's source. Confined to one thread.
  */
 final class MapInputSource {
-    /** The time after which the elements that a slow source has produced are sent, even if they are few. */
-    private static final long MAX_READ_NANOS = 100_000_000;
-
-    private static final int CLOCK_PERIOD = 64;
-
-    private final Spliterator<?> source;
-    private final boolean measures;
-    private ElementSizeEstimator sizes = new ElementSizeEstimator();
-    private Spliterator<?> unread = Spliterators.emptySpliterator();
-    private long nextNumber;
+    private final SourceReader reader;
     private final Queue<ElementSlice> returned = new PriorityQueue<>(Comparator.comparingLong(ElementSlice::index));
     private long returnedCount;
-    private long total;
     private long read;
-    private boolean isExhausted;
+    private long nextNumber;
 
-    /** @param measures whether the serialized size of the elements matters */
-    MapInputSource(Spliterator<?> source, boolean measures) {
-        this.source = source;
-        this.measures = measures;
-        this.total = source.getExactSizeIfKnown();
+    MapInputSource(SourceReader reader) {
+        this.reader = reader;
     }
 
     /** Returns the number of all elements, or -1 while it is unknown. */
     long total() {
-        return total;
+        return reader.total();
     }
 
     /** Returns the number of elements that have not been handed out, or -1 while it is unknown. */
     long remaining() {
+        long total = total();
         return total < 0 ? -1 : Math.max(0, total - read) + returnedCount;
     }
 
@@ -69,65 +52,31 @@ final class MapInputSource {
 
     /** Takes back the slice that was read last, as if it had not been read, and gives the next slice the given number. */
     void unread(ElementSlice slice, long number) {
-        unread = IntStream.range(0, slice.count()).mapToObj(slice.values()::get).spliterator();
-        sizes = new ElementSizeEstimator();
+        reader.unread(slice.values());
         read = slice.index();
         nextNumber = number;
     }
 
-    /**
-     * Returns at most {@code count} elements, or null if none are left.
-     *
-     * @param maxBytes the estimated size at which the slice ends
-     * @param mayHurry whether a slow source ends the slice early
-     */
+    /** Returns the next slice, or null if no elements are left or the source has not yet met the demand. */
     @Nullable
-    ElementSlice next(int count, long maxBytes, boolean mayHurry) {
+    ElementSlice next(ElementBuffer.Demand demand) {
         ElementSlice again = returned.poll();
         if (again == null) {
-            return read(count, maxBytes, mayHurry);
+            return read(demand);
         }
         returnedCount -= again.count();
-        int taken = Math.min(again.count(), Math.min(count, again.maxBatch()));
+        int taken = Math.min(again.count(), Math.min(demand.count(), again.maxBatch()));
         putBack(again.part(taken, again.count()));
         return again.part(0, taken);
     }
 
-    private @Nullable ElementSlice read(int count, long maxBytes, boolean mayHurry) {
-        var batch = new Collector();
-        long startNanos = System.nanoTime();
-        int size = 0;
-        while (size < count && batch.bytes() < maxBytes) {
-            if (!unread.tryAdvance(batch) && (isExhausted || !source.tryAdvance(batch))) {
-                isExhausted = true;
-                total = read + size;
-                break;
-            }
-            size++;
-            boolean isClockDue = size < CLOCK_PERIOD || size % CLOCK_PERIOD == 0;
-            if (isClockDue && mayHurry && System.nanoTime() - startNanos > MAX_READ_NANOS) {
-                break;
-            }
+    private @Nullable ElementSlice read(ElementBuffer.Demand demand) {
+        ElementBuffer.Elements elements = reader.poll(demand);
+        if (elements == null) {
+            return null;
         }
-        long index = read;
+        int size = elements.values().size();
         read += size;
-        return size == 0
-                ? null
-                : new ElementSlice(index, batch.values.build(), 0, size, batch.bytes() / size, size, 0, nextNumber++);
-    }
-
-    private final class Collector implements Consumer<@Nullable Object> {
-        private final PackedValues.Builder values = new PackedValues.Builder();
-        private long bytes;
-
-        @Override
-        public void accept(@Nullable Object element) {
-            values.add(element);
-            bytes += values.isRange() || !measures ? Long.BYTES : sizes.bytesOf(element);
-        }
-
-        long bytes() {
-            return values.isRange() ? 0 : bytes;
-        }
+        return new ElementSlice(read - size, elements.values(), 0, size, elements.bytesEach(), size, 0, nextNumber++);
     }
 }

@@ -3,7 +3,6 @@ package org.gridspace.grid;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
@@ -35,7 +34,8 @@ final class MapRun implements AutoCloseable {
     private final MapInputSource source;
     private final MapBatchSizer sizer;
     private final MapWindow window;
-    private final RunningBatches running = new RunningBatches();
+    private final SourceReader reader;
+    private final RunningBatches running;
     private final MapResultBuffer parts;
     private final ProgressReporter progress;
     private final long maxBytes = Runtime.getRuntime().maxMemory() / 8;
@@ -53,17 +53,20 @@ final class MapRun implements AutoCloseable {
     private long firstReproducibleEnd;
 
     private long failedIndex = Long.MAX_VALUE;
+    private @Nullable IllegalArgumentException unsendable;
     private long resultBytesEach;
     private long done;
     private int deaths;
     private long waitedAtNanos = System.nanoTime();
     private long reportedAtNanos = waitedAtNanos - ProgressReporter.PERIOD_NANOS;
 
-    MapRun(MapJobContext target, MapPlan plan, Spliterator<?> elements) {
+    MapRun(MapJobContext target, MapPlan plan, SourceReader reader, RunningBatches running) {
+        this.reader = reader;
+        this.running = running;
         this.target = target;
         this.plan = plan;
 
-        this.source = new MapInputSource(elements, target.serializes());
+        this.source = new MapInputSource(reader);
         this.sizer = new MapBatchSizer(target.scheduling().deadline(), waitedAtNanos);
         this.window =
                 plan.delivery().isStream() && target.serializes() ? MapWindow.ofStream(maxBytes) : new MapWindow();
@@ -76,7 +79,8 @@ final class MapRun implements AutoCloseable {
     /**
      * Waits for the next outcomes. Returns a failure only if the program has asked for outcomes.
      *
-     * @return the next part, or null after the last one
+     * @return the next part, or null after the last one. Unless the results form a stream, also null when the source
+     *     has to push more elements
      */
     @Nullable
     Part next() {
@@ -93,13 +97,32 @@ final class MapRun implements AutoCloseable {
             Part part = parts.poll();
             if (part != null) {
                 return deliverable(part);
-            } else if (!maySubmitMore && running.size() == 0) {
-                progress.report(done, done);
-                return null;
-            } else if (!maySubmitMore) {
-                await();
+            } else if (maySubmitMore) {
+                continue;
             }
+            boolean waitsForSource = reader.isWaiting() && unsendable == null;
+            if (waitsForSource && !plan.delivery().isStream()) {
+                return null;
+            } else if (!waitsForSource && running.size() == 0) {
+                end();
+                return null;
+            }
+            await();
         }
+    }
+
+    private void end() {
+        Throwable failure = unsendable != null ? unsendable : reader.failure();
+        if (failure != null) {
+            throw unchecked(failure);
+        }
+        progress.report(done, done);
+    }
+
+    /** Throws an exception of the program's code as it is. Sources in other JVM languages throw checked exceptions. */
+    @SuppressWarnings("unchecked")
+    static <T extends Throwable> RuntimeException unchecked(Throwable failure) throws T {
+        throw (T) failure;
     }
 
     private Part deliverable(Part part) {
@@ -119,13 +142,26 @@ final class MapRun implements AutoCloseable {
     }
 
     private void await() {
-        Finished batch = running.await(ProgressReporter.PERIOD_NANOS);
+        long startNanos = System.nanoTime();
+        running.await(
+                reader.hasPartialBatch()
+                        ? Math.min(patienceNanos(), ProgressReporter.PERIOD_NANOS)
+                        : ProgressReporter.PERIOD_NANOS);
         waitedAtNanos = System.nanoTime();
+        Finished batch = running.poll();
         if (batch != null) {
             onFinished(batch);
         } else if (running.size() >= window.size()) {
-            window.onSilence(ProgressReporter.PERIOD_NANOS);
+            window.onSilence(waitedAtNanos - startNanos);
         }
+    }
+
+    /** Returns the time for which an element waits for a slow source to fill its batch. */
+    private long patienceNanos() {
+        if (!isAdaptive()) {
+            return Long.MAX_VALUE;
+        }
+        return running.size() == 0 ? ThreadedSourceReader.BRIEF_NANOS : ElementBuffer.MAX_READ_NANOS;
     }
 
     /** Submits batches for a limited time. Returns whether the time ran out, so that there may be room for more. */
@@ -134,8 +170,8 @@ final class MapRun implements AutoCloseable {
         window.fitTo(target.window());
         while (hasRoom()) {
             boolean isFixed = plan.batchSize() > 0;
-            ElementSlice slice =
-                    source.next(nextSize(), isFixed ? Long.MAX_VALUE : MapBatchSizer.TARGET_BYTES, isAdaptive());
+            ElementSlice slice = source.next(new ElementBuffer.Demand(
+                    nextSize(), isFixed ? Long.MAX_VALUE : MapBatchSizer.TARGET_BYTES, patienceNanos()));
             if (slice == null) {
                 return false;
             }
@@ -145,6 +181,8 @@ final class MapRun implements AutoCloseable {
                 var first = MapBatchSizer.ReproducibleBatch.containing(slice.index());
                 firstReproducibleEnd = first.end();
                 source.unread(slice, first.number());
+            } catch (IllegalArgumentException e) {
+                onUnsendable(slice, e);
             }
             if (System.nanoTime() - startNanos > ProgressReporter.PERIOD_NANOS) {
                 return true;
@@ -153,13 +191,31 @@ final class MapRun implements AutoCloseable {
         return false;
     }
 
+    /** A stream first delivers the results before the element that cannot be sent. */
+    private void onUnsendable(ElementSlice slice, IllegalArgumentException why) {
+        if (slice.count() > 1) {
+            split(slice);
+        } else if (plan.delivery().isStream()) {
+            failedIndex = slice.index();
+            unsendable = why;
+        } else {
+            throw why;
+        }
+    }
+
+    private void split(ElementSlice slice) {
+        source.putBack(slice.inBatchesOf(Math.floorDiv(slice.count() + SPLIT - 1, SPLIT)));
+    }
+
     private boolean hasRoom() {
         if (running.size() >= window.size() || source.nextIndex() > failedIndex) {
             return false;
         } else if (running.size() > 0 && running.bytes() >= maxBytes) {
             return false;
-        } else if (source.firstReturned() != Long.MAX_VALUE || plan.delivery() == Delivery.LIST) {
-            return true; // the held results may wait for these elements, and a list keeps all results anyway
+        } else if (plan.delivery() == Delivery.LIST) {
+            return true; // a list keeps all results anyway
+        } else if (source.firstReturned() != Long.MAX_VALUE) { // the held results may wait for these elements
+            return running.bytes() + parts.bytes() < 2 * maxBytes || running.size() == 0 && !parts.hasNext();
         }
         return running.bytes() + parts.bytes() < maxBytes
                 && (!plan.delivery().isStream() || parts.size() < HELD_WINDOWS * window.size());
@@ -192,6 +248,7 @@ final class MapRun implements AutoCloseable {
                 | (isSingle || hasQuorum ? 0 : MapBatch.CATCHES)
                 | (retries > 0 || plan.delivery() == Delivery.OUTCOMES ? MapBatch.CONTINUES : 0)
                 | (hasQuorum ? 0 : MapBatch.TIMED)
+                | (hasQuorum || plan.batchSize() > 0 ? 0 : MapBatch.BOUNDED)
                 | (isBare ? MapBatch.BARE : 0);
         var batch = new MapBatch(plan.function(), plan.reducer(), slice.values(), options, sizer.limitNanos());
         long submittedNanos = System.nanoTime();
@@ -278,7 +335,7 @@ final class MapRun implements AutoCloseable {
         } else if (slice.count() > 1) {
             sizer.onFailed(slice.count(), System.nanoTime());
             if (!repeatWhole(slice, Math.max(1, target.scheduling().retries()))) {
-                source.putBack(slice.inBatchesOf((slice.count() + SPLIT - 1) / SPLIT));
+                split(slice);
             }
             return;
         }
@@ -308,10 +365,11 @@ final class MapRun implements AutoCloseable {
         parts.add(part, bytes);
     }
 
-    /** Cancels the unfinished batches and ends the progress bar. */
+    /** Cancels the unfinished batches, ends the progress bar and closes the source. */
     @Override
     public void close() {
         running.cancel();
         progress.close();
+        reader.close();
     }
 }

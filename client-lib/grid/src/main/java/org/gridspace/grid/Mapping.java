@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A pending {@code map} call, which applies a function to many elements on a grid; see {@link GridExecutor#map(Stream,
  * org.gridspace.task.GridFunction)}. Nothing runs until {@link #toList}, {@link #stream}, {@link #outcomes} or
  * {@link #reduce} is called. Only one of these may be called, once. Confined to one thread, which also reads the
- * source.
+ * source, except as described for {@link #stream}.
  *
  * <p>Elements are grouped into batches, and each batch runs as one task. Batch sizes follow the measured time and
  * size of the elements. The function runs at least once for each element, and exactly one result counts.
@@ -70,7 +70,12 @@ public interface Mapping<R extends @Nullable Object> {
     /**
      * Returns the results as a lazy stream, whose further stages run in this program. The source is read only a bounded
      * distance ahead, so it may be infinite. Closing the stream cancels the unfinished batches. When the stream reaches
-     * an element that has failed, it cancels the rest and throws {@link ElementFailed}.
+     * an element that has failed, it cancels the rest and throws {@link ElementFailed}. If the source throws an
+     * exception, the stream throws it after the results of all earlier elements.
+     *
+     * <p>A separate thread reads any source other than a JDK collection, so that results arrive while the source waits.
+     * That thread is interrupted if the stream is closed during such a wait. A calling thread that holds a monitor or
+     * runs a static initializer reads the source itself.
      *
      * @return the results
      */

@@ -1,23 +1,25 @@
 package org.gridspace.grid;
 
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.job.ResultEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the submitted batches of a {@code map} call and returns them in the order in which they finish. Confined to
- * one thread, except for {@link #cancel}.
+ * one thread, except for {@link #cancel} and {@link #wake}.
  */
 final class RunningBatches {
     private final Set<GridFuture<?>> futures = ConcurrentHashMap.newKeySet();
-    private final BlockingQueue<Finished> finished = new LinkedBlockingQueue<>();
+    private final Queue<Finished> finished = new ConcurrentLinkedQueue<>();
+    private final Semaphore wakeUps = new Semaphore(0);
     private volatile boolean isCancelled;
     private long bytes;
 
@@ -55,8 +57,10 @@ final class RunningBatches {
     void add(ElementSlice slice, GridFuture<@Nullable Object> future, long reservedBytes, long submittedNanos) {
         futures.add(future);
         bytes += reservedBytes;
-        Runnable onDone =
-                () -> finished.add(new Finished(slice, future, reservedBytes, submittedNanos, System.nanoTime()));
+        Runnable onDone = () -> {
+            finished.add(new Finished(slice, future, reservedBytes, submittedNanos, System.nanoTime()));
+            wake();
+        };
         if (future instanceof TaskFuture<?> task) {
             task.onDone(done -> onDone.run()); // needs no callback thread, which a closed grid does not have
         } else {
@@ -83,13 +87,19 @@ final class RunningBatches {
         return forget(finished.poll());
     }
 
+    /** Ends the current or the next call of {@link #await}. */
+    void wake() {
+        if (wakeUps.availablePermits() == 0) {
+            wakeUps.release();
+        }
+    }
+
     /**
-     * Waits for a finished batch, and returns null if the time runs out. A fork-join pool adds a thread meanwhile.
+     * Waits until a batch may have finished, or the time runs out. A fork-join pool adds a thread meanwhile.
      *
      * @throws CancellationException if the thread is interrupted; its interrupt status is preserved
      */
-    @Nullable
-    Finished await(long nanos) {
+    void await(long nanos) {
         var wait = new Wait(nanos);
         try {
             try {
@@ -101,7 +111,6 @@ final class RunningBatches {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted while waiting for a mapping; its tasks were cancelled");
         }
-        return forget(wait.batch);
     }
 
     private @Nullable Finished forget(@Nullable Finished batch) {
@@ -124,7 +133,6 @@ final class RunningBatches {
 
     private final class Wait implements ForkJoinPool.ManagedBlocker {
         private final long nanos;
-        private @Nullable Finished batch;
 
         Wait(long nanos) {
             this.nanos = nanos;
@@ -132,7 +140,7 @@ final class RunningBatches {
 
         @Override
         public boolean block() throws InterruptedException {
-            batch = finished.poll(nanos, TimeUnit.NANOSECONDS);
+            var unused = wakeUps.tryAcquire(nanos, TimeUnit.NANOSECONDS);
             return true;
         }
 

@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.LongStream;
 import org.gridspace.grid.MapBatchResult.Part;
 import org.gridspace.task.GridFunction;
 import org.gridspace.travel.batch.MapBatch;
+import org.gridspace.travel.batch.PackedValues;
 import org.junit.jupiter.api.Test;
 
 class MapBatchResultTest {
-    private final ElementSlice slice = Objects.requireNonNull(
-            new MapInputSource(LongStream.range(0, 5).boxed().spliterator(), false).next(5, 100, false));
+    private final ElementSlice slice =
+            new ElementSlice(0, PackedValues.ofArray(new long[] {0, 1, 2, 3, 4}), 0, 5, 8, 5, 0, 0);
 
     private MapBatchResult run(GridFunction<Long, ?> function, int options, long limitNanos) throws Exception {
         Object result = new MapBatch(function, null, slice.values(), options, limitNanos).call();
@@ -67,5 +67,17 @@ class MapBatchResultTest {
                 new Object[] {0L, 0, "no exception"});
 
         assertThat(results).allMatch(result -> MapBatchResult.parse(result, slice, false) == null);
+    }
+
+    @Test
+    void parse_batchWithLargeObjects_endsEarlyUnlessTheyShareTheirData() throws Exception {
+        var shared = new byte[3 << 20];
+
+        assertThat(run(n -> List.of(new byte[3 << 20]), MapBatch.MAY_STOP_EARLY, Long.MAX_VALUE)
+                        .count())
+                .isEqualTo(2);
+        assertThat(run(n -> List.of(shared), MapBatch.MAY_STOP_EARLY, Long.MAX_VALUE)
+                        .count())
+                .isEqualTo(5);
     }
 }

@@ -1,9 +1,13 @@
 package org.gridspace.child;
 
+import java.security.AccessController;
+import java.security.PrivilegedAction;
 import java.util.concurrent.CancellationException;
+import org.gridspace.graph.GraphSizeEstimator;
 import org.gridspace.travel.batch.BatchHost;
 
 /** Serves the batches of mappings in a sandbox process. Confined to the task thread, except for {@link #cancel}. */
+@SuppressWarnings("removal") // needed while supported Java versions have a security manager
 final class SandboxBatchHost implements BatchHost {
     private int number = -1; // guarded by this, as is the next field
     private boolean isUnstoppable;
@@ -36,5 +40,15 @@ final class SandboxBatchHost implements BatchHost {
     @Override
     public boolean isCancelled() {
         return isCancelled;
+    }
+
+    @Override
+    public long measure(Object result, GraphSizeEstimator sizes) {
+        return AccessController.doPrivileged(new PrivilegedAction<Long>() {
+            @Override
+            public Long run() {
+                return sizes.add(result);
+            }
+        });
     }
 }

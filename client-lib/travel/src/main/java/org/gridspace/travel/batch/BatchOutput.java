@@ -3,6 +3,7 @@ package org.gridspace.travel.batch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BinaryOperator;
+import org.gridspace.graph.GraphSizeEstimator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +23,17 @@ final class BatchOutput {
     private static final int FAILURE_BYTES = 512;
 
     private final @Nullable BinaryOperator<@Nullable Object> reducer;
+    private final BatchHost host;
     private final List<@Nullable Object> parts = new ArrayList<>();
     private PackedValues.Builder values = new PackedValues.Builder();
     private @Nullable Object reduced;
+    private @Nullable GraphSizeEstimator sizes;
+    private @Nullable Object unmeasured;
     private int count;
     private long bytes;
 
-    BatchOutput(@Nullable BinaryOperator<@Nullable Object> reducer) {
+    BatchOutput(@Nullable BinaryOperator<@Nullable Object> reducer, BatchHost host) {
+        this.host = host;
         this.reducer = reducer;
         parts.add(null); // the place of the running time
     }
@@ -36,7 +41,9 @@ final class BatchOutput {
     void add(@Nullable Object value) {
         if (reducer == null) {
             values.add(value);
-            bytes += Math.max(Long.BYTES, PackedValues.knownBytes(value));
+            long known = GraphSizeEstimator.knownBytes(value);
+            bytes += Math.max(Long.BYTES, known);
+            unmeasured = known < 0 ? value : null;
         } else {
             reduced = count == 0 ? value : reducer.apply(reduced, value);
         }
@@ -50,8 +57,18 @@ final class BatchOutput {
         bytes += FAILURE_BYTES;
     }
 
-    /** Returns a rough lower bound of the size of the result. */
+    /**
+     * Returns the rough size of the result, if it is called after each element. The first object does not count, because
+     * it may refer to a large graph that all results share.
+     */
     long bytes() {
+        if (unmeasured != null) {
+            boolean isFirst = sizes == null;
+            sizes = sizes == null ? new GraphSizeEstimator() : sizes;
+            long more = host.measure(unmeasured, sizes);
+            bytes += isFirst ? 0 : more;
+            unmeasured = null;
+        }
         return bytes;
     }
 

@@ -25,7 +25,11 @@ public final class MapBatch implements Callable<@Nullable Object> {
     /** An option: the batch has one element, and returns the function's result as it is. */
     public static final int BARE = 16;
 
+    /** An option: the batch stops when its results have become very large, which does not depend on timing. */
+    public static final int BOUNDED = 32;
+
     private static final long MAX_OUTPUT_BYTES = 2 << 20;
+    private static final long MAX_BOUNDED_BYTES = 12 << 20;
 
     // Declared as Object, because the declared types of a task's fields widen the allow-list for its results.
     private final Object function;
@@ -80,7 +84,7 @@ public final class MapBatch implements Callable<@Nullable Object> {
         if (has(BARE)) {
             return mapper.apply(elements.get(0));
         }
-        var output = new BatchOutput((BinaryOperator<@Nullable Object>) reducer);
+        var output = new BatchOutput((BinaryOperator<@Nullable Object>) reducer, host);
         long startNanos = System.nanoTime();
         for (int i = 0; i < elements.size() && (i == 0 || !host.isCancelled() && !mustStop(output, startNanos)); i++) {
             try {
@@ -100,6 +104,7 @@ public final class MapBatch implements Callable<@Nullable Object> {
 
     private boolean mustStop(BatchOutput output, long startNanos) {
         return Thread.currentThread().isInterrupted()
+                || has(BOUNDED) && output.bytes() > MAX_BOUNDED_BYTES
                 || has(MAY_STOP_EARLY)
                         && (System.nanoTime() - startNanos >= limitNanos || output.bytes() > MAX_OUTPUT_BYTES);
     }

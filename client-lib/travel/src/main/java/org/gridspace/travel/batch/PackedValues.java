@@ -113,24 +113,6 @@ public final class PackedValues {
         return Arrays.copyOf(bits, size);
     }
 
-    /** Returns the approximate serialized size of a value in bytes, or -1 if only serializing it would tell. */
-    public static long knownBytes(@Nullable Object value) {
-        if (value instanceof Long || value instanceof Integer || value instanceof Double || value == null) {
-            return Long.BYTES;
-        } else if (value instanceof String text) {
-            return text.length() + 2L;
-        }
-        Class<?> element = value.getClass().getComponentType();
-        if (element == null || !element.isPrimitive()) {
-            return -1;
-        }
-        long length = Array.getLength(value) + 1L;
-        if (element == long.class || element == double.class) {
-            return length * Long.BYTES;
-        }
-        return element == byte.class || element == boolean.class ? length : length * Integer.BYTES;
-    }
-
     /** Collects values. Confined to one thread. */
     public static final class Builder {
         private static final int FIRST_CAPACITY = 8;

@@ -1,0 +1,35 @@
+package org.gridspace.grid;
+
+import org.gridspace.travel.batch.PackedValues;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the program's source for a {@code map} call, only as far as the mapping demands. Confined to the mapping's
+ * thread, except for {@link #close}.
+ */
+interface SourceReader extends AutoCloseable {
+    /** Returns the next elements, or null if the source has ended or the reader {@linkplain #isWaiting waits} for it. */
+    ElementBuffer.@Nullable Elements poll(ElementBuffer.Demand demand);
+
+    /** Takes back the elements that {@link #poll} has just returned. */
+    void unread(PackedValues values);
+
+    /** Returns whether the last demand is still open. */
+    boolean isWaiting();
+
+    /** Returns whether elements are waiting for their batch to fill up while the mapping runs. */
+    default boolean hasPartialBatch() {
+        return false;
+    }
+
+    /** Returns the number of all elements, or -1 while it is unknown. */
+    long total();
+
+    /** Returns the exception with which the source has ended, or null. */
+    @Nullable
+    Throwable failure();
+
+    /** Stops reading and closes the source. */
+    @Override
+    void close();
+}
