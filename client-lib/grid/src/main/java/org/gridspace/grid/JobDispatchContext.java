@@ -1,8 +1,12 @@
 package org.gridspace.grid;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.dispatch.DispatchContext;
 import org.gridspace.grid.dispatch.DispatchedTask;
 import org.gridspace.job.JobKey;
@@ -12,12 +16,14 @@ import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.keys.MemberCredentials;
+import org.gridspace.task.TaskAttempt;
 
 /**
  * Gives the task dispatcher information about a job's workers, such as which are available and which are trusted.
  * Thread-safe.
  */
 final class JobDispatchContext implements DispatchContext {
+    private final UUID job;
     private final GridContext grid;
     private final TrustedWorkers trusted;
     private final SpaceOutage outage;
@@ -25,6 +31,7 @@ final class JobDispatchContext implements DispatchContext {
     private final Consumer<TaskResultEntry> discard;
 
     JobDispatchContext(JobContext job, Consumer<TaskResultEntry> discard) {
+        this.job = job.id();
         this.grid = job.grid();
         this.trusted = job.trusted();
         this.outage = job.outage();
@@ -88,5 +95,15 @@ final class JobDispatchContext implements DispatchContext {
     @Override
     public void discard(TaskResultEntry result) {
         discard.accept(result);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isRunning(DispatchedTask task) {
+        return outage.isOngoing()
+                ? CompletableFuture.failedFuture(new GridUnavailable("the space is unreachable"))
+                : grid.client()
+                        .readIfExists(TaskAttempt.template(job, task.number()), 0)
+                        .future()
+                        .thenApply(Optional::isPresent);
     }
 }

@@ -118,6 +118,12 @@ final class JobLifecycle {
         return window.size();
     }
 
+    /** Returns the grid's slots as far as they are known, and counts them again in the background if that is due. */
+    long slots() {
+        window.onFull(this::wakeSubmitters);
+        return window.countedSlots();
+    }
+
     /** Returns the reason that was given to {@link #abort}, or null if the job has not been aborted. */
     @Nullable
     GridException abortCause() {

@@ -1,10 +1,12 @@
 package org.gridspace.grid;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -68,6 +70,7 @@ final class JobMaster {
     private final JobTasks tasks;
     private final Supplier<CompletableFuture<?>> onExit = this::endAtExit;
     private final JobProgress progress;
+    private final Map<List<Class<?>>, MapBatchSizer> batchSizers = new ConcurrentHashMap<>();
 
     JobMaster(GridContext session, String name, JobOptions wanted) {
         SpaceClient client = session.client();
@@ -167,7 +170,14 @@ final class JobMaster {
 
     /** Describes this job to a mapping. */
     MapJobContext mapTarget(MapJobContext.Submitter submitter) {
-        return new MapJobContext(submitter, options.scheduling(), context.statusLine(), true, this::widenWindow);
+        return new MapJobContext(
+                submitter,
+                options.scheduling(),
+                context.statusLine(),
+                true,
+                this::widenWindow,
+                lifecycle::slots,
+                batchSizers);
     }
 
     /**

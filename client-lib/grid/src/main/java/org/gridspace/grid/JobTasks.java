@@ -252,6 +252,11 @@ final class JobTasks {
         }
 
         @Override
+        public boolean isOfMapping() {
+            return submitted.future().body() instanceof MapBatch;
+        }
+
+        @Override
         public int maxRetries() {
             return submitted.future().maxRetries();
         }

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the number of elements for the next batch of a {@code map} call, based on the run time and size of finished
- * batches. Confined to one thread.
+ * batches. All mappings of one function in a job share a sizer, so a loop does not start each round with single
+ * elements. Thread-safe.
  */
 final class MapBatchSizer {
     /** The size that the elements or the results of one batch should not exceed. */
@@ -16,7 +17,7 @@ final class MapBatchSizer {
     private static final Duration TARGET_TIME = Duration.ofMillis(500);
     private static final int LIMIT_FACTOR = 4;
 
-    /** A deadline also covers the time for which a batch waits behind others. */
+    /** Keeps a batch well within the deadline, even if it runs up to its limit. */
     private static final int BATCHES_PER_DEADLINE = 16;
 
     /** A shorter batch costs more to send than to run, so the next size may be {@link #FAST_GROWTH} times as large. */
@@ -30,12 +31,16 @@ final class MapBatchSizer {
     /** Such a batch takes this fraction of the remaining elements, apart from the last window of single elements. */
     private static final int TAIL_DIVISOR = 4;
 
+    /** Even the quickest mapping has this many batches, in case its elements have become slow since the last one. */
+    private static final int MIN_BATCHES = 4;
+
     private static final int REPRODUCIBLE_DIVISOR = 64;
     private static final int MAX_REPRODUCIBLE_SIZE = 1 << 16;
 
     private final long targetNanos;
     private int size = 1;
     private long shrunkAtNanos;
+    private long tinyCount;
 
     /** @param deadline the job's deadline for each task, or null if there is none */
     MapBatchSizer(@Nullable Duration deadline, long nowNanos) {
@@ -71,7 +76,7 @@ final class MapBatchSizer {
      * @param remaining the number of elements that have not been submitted, or a negative number if it is unknown
      * @param window the number of batches that may be unfinished, which is about twice the number of slots
      */
-    int next(long remaining, int window) {
+    synchronized int next(long remaining, int window) {
         if (remaining < 0) {
             return size;
         }
@@ -80,12 +85,28 @@ final class MapBatchSizer {
     }
 
     /**
+     * Returns the size below which dividing a mapping's elements costs more than it gains, judging by the last mapping.
+     *
+     * @param total the number of all elements, or a negative number if it is unknown
+     */
+    synchronized int smallest(long total) {
+        return total <= MapWindow.MIN ? 1 : (int) Math.min(size, Math.min(tinyCount, 1 + (total - 1) / MIN_BATCHES));
+    }
+
+    /** Learns from a whole mapping. Unlike single batches, it would have revealed a few slow elements. */
+    synchronized void onMappingFinished(long count, long ranNanos) {
+        if (ranNanos > 0) {
+            tinyCount = (long) ((double) count * TINY_NANOS / ranNanos);
+        }
+    }
+
+    /**
      * Learns from a finished batch.
      *
      * @param count the number of elements that the batch finished
      * @param resultBytes the size of their results, or 0 if it does not depend on their number
      */
-    void onFinished(int count, long ranNanos, long resultBytes, long submittedNanos, long nowNanos) {
+    synchronized void onFinished(int count, long ranNanos, long resultBytes, long submittedNanos, long nowNanos) {
         double byTime = (double) count * targetNanos / Math.max(1, ranNanos);
         double byBytes = (double) count * TARGET_BYTES / Math.max(1, resultBytes);
         int fitting = (int) Math.min(MAX_SIZE, Math.min(byTime, byBytes));
@@ -99,7 +120,7 @@ final class MapBatchSizer {
     }
 
     /** Learns from a batch that failed as a whole, which may have been too large for a limit of its worker. */
-    void onFailed(int count, long nowNanos) {
+    synchronized void onFailed(int count, long nowNanos) {
         shrink(count / 2, nowNanos);
     }
 

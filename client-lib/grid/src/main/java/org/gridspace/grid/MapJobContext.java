@@ -1,25 +1,44 @@
 package org.gridspace.grid;
 
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.gridspace.job.Scheduling;
 import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The job to which a {@code map} call submits its batches. Immutable.
+ * The job to which a {@code map} call submits its batches. Thread-safe.
  *
  * @param submitter submits the batches
  * @param scheduling the job's scheduling options
  * @param line the terminal line that shows the progress bar
  * @param serializes whether the elements are known to be sent to another process, so that their size matters
  * @param window see {@link JobLifecycle#widenWindow}
+ * @param slots see {@link JobLifecycle#slots}
+ * @param sizers the sizers of the job's functions, by {@link MapPlan#classes}; a thread-safe map
  */
 record MapJobContext(
-        Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes, IntSupplier window) {
+        Submitter submitter,
+        Scheduling scheduling,
+        StatusLine line,
+        boolean serializes,
+        IntSupplier window,
+        LongSupplier slots,
+        Map<List<Class<?>>, MapBatchSizer> sizers) {
     /** Creates a target whose window never grows. */
     MapJobContext(Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes) {
-        this(submitter, scheduling, line, serializes, () -> TaskWindow.MIN_TASKS);
+        this(
+                submitter,
+                scheduling,
+                line,
+                serializes,
+                () -> TaskWindow.MIN_TASKS,
+                Runtime.getRuntime()::availableProcessors,
+                new ConcurrentHashMap<>());
     }
 
     /** Submits a batch as a task. */

@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import java.util.List;
 import java.util.function.BinaryOperator;
 import org.gridspace.task.GridFunction;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,11 @@ record MapPlan(
         boolean isOrdered,
         int batchSize,
         ProgressOptions progress) {
+    /** Returns the classes that determine how long an element takes and how large a batch's result is. */
+    List<Class<?>> classes() {
+        return reducer == null ? List.of(function.getClass()) : List.of(function.getClass(), reducer.getClass());
+    }
+
     /** The ways in which a program receives the results. */
     enum Delivery {
         LIST,

@@ -56,7 +56,9 @@ final class MapRun implements AutoCloseable {
     private @Nullable IllegalArgumentException unsendable;
     private long resultBytesEach;
     private long done;
+    private long totalRanNanos;
     private int deaths;
+    private boolean isTotalKnown;
     private long waitedAtNanos = System.nanoTime();
     private long reportedAtNanos = waitedAtNanos - ProgressReporter.PERIOD_NANOS;
 
@@ -67,11 +69,15 @@ final class MapRun implements AutoCloseable {
         this.plan = plan;
 
         this.source = new MapInputSource(reader);
-        this.sizer = new MapBatchSizer(target.scheduling().deadline(), waitedAtNanos);
+        this.sizer = target.sizers()
+                .computeIfAbsent(
+                        plan.classes(),
+                        unused -> new MapBatchSizer(target.scheduling().deadline(), waitedAtNanos));
         this.window =
                 plan.delivery().isStream() && target.serializes() ? MapWindow.ofStream(maxBytes) : new MapWindow();
         this.parts = new MapResultBuffer(plan.isOrdered());
         this.progress = new ProgressReporter(plan.progress(), target.line());
+        this.isTotalKnown = source.total() >= 0;
         this.hasQuorum = target.scheduling().needs().quorum() > 1;
         this.isBare = hasQuorum && target.scheduling().same() != null;
     }
@@ -116,6 +122,7 @@ final class MapRun implements AutoCloseable {
         if (failure != null) {
             throw unchecked(failure);
         }
+        sizer.onMappingFinished(done, totalRanNanos);
         progress.report(done, done);
     }
 
@@ -152,7 +159,8 @@ final class MapRun implements AutoCloseable {
         if (batch != null) {
             onFinished(batch);
         } else if (running.size() >= window.size()) {
-            window.onSilence(waitedAtNanos - startNanos);
+            // Elements in batches of a fixed size may wait for each other, however few slots there are.
+            window.onSilence(waitedAtNanos - startNanos, plan.batchSize() > 0 ? () -> Long.MAX_VALUE : target.slots());
         }
     }
 
@@ -174,6 +182,12 @@ final class MapRun implements AutoCloseable {
                     nextSize(), isFixed ? Long.MAX_VALUE : MapBatchSizer.TARGET_BYTES, patienceNanos()));
             if (slice == null) {
                 return false;
+            } else if (!isTotalKnown && source.total() >= 0 && slice.number() >= 0) {
+                isTotalKnown = true;
+                if (isAdaptive()) { // the last elements are spread over several batches
+                    source.unread(slice, slice.number());
+                    continue;
+                }
             }
             try {
                 submit(slice);
@@ -232,7 +246,7 @@ final class MapRun implements AutoCloseable {
         } else if (plan.batchSize() > 0) {
             return plan.batchSize();
         } else if (isAdaptive()) {
-            return sizer.next(source.remaining(), window.size());
+            return Math.max(sizer.smallest(source.total()), sizer.next(source.remaining(), window.size()));
         }
         long index = source.nextIndex();
         return index < firstReproducibleEnd
@@ -290,6 +304,7 @@ final class MapRun implements AutoCloseable {
     private void onReply(Finished batch, MapBatchResult reply) {
         ElementSlice slice = batch.slice();
         long ranNanos = Math.min(reply.ranNanos(), batch.roundTripNanos());
+        totalRanNanos += ranNanos;
         long growingBytes = plan.reducer() == null ? batch.resultBytes() : 0;
         resultBytesEach = growingBytes / reply.count();
         sizer.onFinished(reply.count(), ranNanos, growingBytes, batch.submittedNanos(), System.nanoTime());

@@ -1,6 +1,7 @@
 package org.gridspace.grid;
 
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Chooses how many batches of a {@code map} call may be in flight at once, without knowing the grid's size. This limit
@@ -17,6 +18,9 @@ final class MapWindow {
 
     /** The limit of widening by batches that do not report their running time. */
     private static final int MAX_UNTIMED = 256;
+
+    /** The batches beyond the slots, which a worker runs while others wait for them. */
+    private static final int MAX_BLOCKED = 64;
 
     private static final long NOISE_NANOS = 5_000_000;
     private static final long MAX_LATENCY_NANOS = 100_000_000;
@@ -79,12 +83,17 @@ final class MapWindow {
         }
     }
 
-    /** Records a wait with a full window in which no batch finished. Long elements thus fill a large grid too. */
-    void onSilence(long nanos) {
+    /**
+     * Records a wait with a full window in which no batch finished. Long elements thus fill a large grid too. The cause
+     * may also be an outage or a slow start, so the window grows only slowly beyond what the grid's slots can use.
+     */
+    void onSilence(long nanos, LongSupplier slots) {
         silentNanos += nanos;
         if (silentNanos >= Math.max(2 * lastRanNanos, size < SMALL ? SHORT_SILENCE_NANOS : LONG_SILENCE_NANOS)) {
             silentNanos = 0;
-            size = Math.min(Math.min(max, maxBySilence), 2 * size);
+            double useful = Math.max(2 * MIN, 2.0 * slots.getAsLong());
+            double wider = size < useful ? Math.min(useful, 2 * size) : Math.min(useful + MAX_BLOCKED, size + 1);
+            size = Math.max(size, Math.min(Math.min(max, maxBySilence), wider));
         }
     }
 }

@@ -29,6 +29,7 @@ final class TaskWindow {
     private final Executor threads;
     private final AtomicBoolean isCounting = new AtomicBoolean();
     private volatile int size = MIN_TASKS;
+    private volatile long countedSlots;
     private long pauseSeconds = MIN_PAUSE_SECONDS; // confined to the count in progress
 
     /**
@@ -43,6 +44,11 @@ final class TaskWindow {
     /** Returns a window that never grows. */
     static TaskWindow fixed() {
         return new TaskWindow(() -> 0, task -> {});
+    }
+
+    /** Returns the grid's slots at the last count, or 0 before it. */
+    long countedSlots() {
+        return countedSlots;
     }
 
     int size() {
@@ -64,8 +70,12 @@ final class TaskWindow {
     private void count(Runnable retry) {
         try {
             long most = Math.min(MAX_TASKS, Runtime.getRuntime().maxMemory() / 4 / BYTES_PER_TASK);
-            int wanted = (int) Math.min(most, TASKS_PER_SLOT * slots.getAsLong());
-            pauseSeconds = wanted > size + size / 4 ? MIN_PAUSE_SECONDS : Math.min(MAX_PAUSE_SECONDS, 2 * pauseSeconds);
+            long counted = slots.getAsLong();
+            int wanted = (int) Math.min(most, TASKS_PER_SLOT * counted);
+            pauseSeconds = counted > countedSlots + countedSlots / 4
+                    ? MIN_PAUSE_SECONDS
+                    : Math.min(MAX_PAUSE_SECONDS, 2 * pauseSeconds);
+            countedSlots = counted;
             size = Math.max(size, wanted);
             retry.run();
         } finally {

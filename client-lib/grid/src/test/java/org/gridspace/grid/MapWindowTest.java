@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ class MapWindowTest {
     private static final long MILLISECOND = 1_000_000;
     private static final long BATCH_NANOS = 500 * MILLISECOND;
 
+    private static final LongSupplier MANY_SLOTS = () -> 100_000;
     private final MapWindow window = new MapWindow();
 
     private record Batch(long submittedNanos, long arrivalNanos) {}
@@ -66,7 +68,7 @@ class MapWindowTest {
     @Test
     void size_noBatchFinishesForTenSeconds_widensToTheMaximum() {
         for (int i = 0; i < 100; i++) {
-            window.onSilence(100 * MILLISECOND);
+            window.onSilence(100 * MILLISECOND, MANY_SLOTS);
         }
 
         assertThat(window.size()).isEqualTo(MapWindow.MAX);
@@ -77,12 +79,12 @@ class MapWindowTest {
     void size_streamWithoutAResult_widensOnlyAsFarAsItsMemoryAllows(long mebibytes, int expected) {
         MapWindow stream = MapWindow.ofStream(mebibytes << 20);
         for (int i = 0; i < 100; i++) {
-            stream.onSilence(100 * MILLISECOND);
+            stream.onSilence(100 * MILLISECOND, MANY_SLOTS);
         }
         assertThat(stream.size()).isEqualTo(expected);
 
         stream.onFinished(BATCH_NANOS, BATCH_NANOS, false);
-        stream.onSilence(2 * BATCH_NANOS);
+        stream.onSilence(2 * BATCH_NANOS, MANY_SLOTS);
 
         assertThat(stream.size()).isEqualTo(2 * expected);
     }
@@ -92,9 +94,18 @@ class MapWindowTest {
         int slots = 8_000;
         for (int i = 0; i < 200; i++) {
             window.fitTo(() -> slots * TaskWindow.TASKS_PER_SLOT);
-            window.onSilence(100 * MILLISECOND);
+            window.onSilence(100 * MILLISECOND, MANY_SLOTS);
         }
 
         assertThat(window.size()).isBetween(3 * slots, 4 * slots);
+    }
+
+    @Test
+    void size_longOutageOfASmallGrid_staysSmall() {
+        for (int i = 0; i < 6_000; i++) {
+            window.onSilence(100 * MILLISECOND, () -> 4);
+        }
+
+        assertThat(window.size()).isLessThan(100);
     }
 }

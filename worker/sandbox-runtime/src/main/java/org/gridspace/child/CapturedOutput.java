@@ -12,10 +12,14 @@ import org.gridspace.child.protocol.SandboxProcessSettings;
  * this process, where it slows down only the task. Thread-safe.
  */
 final class CapturedOutput extends OutputStream {
+    /** The output of a batch's earlier elements. It stays below the excess for which the worker kills the process. */
+    private static final long MAX_EARLIER_BYTES = 512 << 10;
+
     private final FrameOutput frames; // Guarded by this, as are the fields below.
     private final long maxBytes;
     private boolean running;
     private long remainingBytes;
+    private volatile long sentBytes;
     private long droppedBytes;
     private long reportedDroppedBytes;
 
@@ -28,9 +32,21 @@ final class CapturedOutput extends OutputStream {
     /** Starts capturing for a new task, with the full output limit. */
     synchronized void begin() {
         running = true;
+        sentBytes = 0;
         remainingBytes = maxBytes;
         droppedBytes = 0;
         reportedDroppedBytes = 0;
+    }
+
+    /** See {@link org.gridspace.travel.batch.BatchHost#renewOutputLimit}. */
+    boolean renewLimit() {
+        if (sentBytes == 0) {
+            return true;
+        }
+        synchronized (this) {
+            remainingBytes = maxBytes - Math.max(0, sentBytes - MAX_EARLIER_BYTES);
+            return remainingBytes == maxBytes;
+        }
     }
 
     /** Stops capturing. Anything that the task's threads print afterwards is discarded. */
@@ -53,6 +69,7 @@ final class CapturedOutput extends OutputStream {
         }
         int kept = (int) Math.min(remainingBytes, length);
         remainingBytes -= kept;
+        sentBytes += kept;
         for (int done = 0; done < kept; done += SandboxProcessSettings.MAX_OUTPUT_FRAME_BYTES) {
             send(bytes, offset + done, Math.min(SandboxProcessSettings.MAX_OUTPUT_FRAME_BYTES, kept - done));
         }

@@ -34,7 +34,7 @@ final class JobTaskExecutor {
     private final CapturedOutput output;
     private final List<Permission> granted;
     private final JobSpaceProvider door;
-    private final SandboxBatchHost batchHost = new SandboxBatchHost();
+    private final SandboxBatchHost batchHost;
     private @Nullable JobClassLoader loader;
     private @Nullable AccessControlContext context;
     private @Nullable ProgramStateRestorer program;
@@ -50,6 +50,7 @@ final class JobTaskExecutor {
         this.group = group;
         this.signs = signs;
         this.output = output;
+        this.batchHost = new SandboxBatchHost(output);
         this.door = door;
         this.granted = new ArrayList<>();
         for (PermissionSpec permit : settings.permissions()) {

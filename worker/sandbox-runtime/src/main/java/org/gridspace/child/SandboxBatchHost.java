@@ -9,9 +9,14 @@ import org.gridspace.travel.batch.BatchHost;
 /** Serves the batches of mappings in a sandbox process. Confined to the task thread, except for {@link #cancel}. */
 @SuppressWarnings("removal") // needed while supported Java versions have a security manager
 final class SandboxBatchHost implements BatchHost {
+    private final CapturedOutput output;
     private int number = -1; // guarded by this, as is the next field
     private boolean isUnstoppable;
     private volatile boolean isCancelled;
+
+    SandboxBatchHost(CapturedOutput output) {
+        this.output = output;
+    }
 
     /** Records that a task of any kind is about to be deserialized, or with -1 that it has ended. */
     synchronized void setTask(int task) {
@@ -50,5 +55,10 @@ final class SandboxBatchHost implements BatchHost {
                 return sizes.add(result);
             }
         });
+    }
+
+    @Override
+    public boolean renewOutputLimit() {
+        return output.renewLimit();
     }
 }

@@ -60,8 +60,16 @@ final class SimulatedSandbox {
 
     /** Runs a task and returns its serialized result. */
     byte[] run(byte[] task) throws Exception {
-        var invocation =
-                new TaskInvocation(task, 0, 0, 0, loader, state, new SandboxBatchHost(), MAX_RESULT_BYTES, null);
+        var invocation = new TaskInvocation(
+                task,
+                0,
+                0,
+                0,
+                loader,
+                state,
+                new SandboxBatchHost(new CapturedOutput(null, 0)),
+                MAX_RESULT_BYTES,
+                null);
         try {
             invocation.run();
         } finally {

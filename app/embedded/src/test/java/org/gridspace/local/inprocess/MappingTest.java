@@ -35,6 +35,7 @@ import org.gridspace.grid.Mapping;
 import org.gridspace.grid.Outcome;
 import org.gridspace.grid.Progress;
 import org.gridspace.task.GridCallable;
+import org.gridspace.task.GridFunction;
 import org.gridspace.task.JobSpace;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -399,5 +400,25 @@ class MappingTest {
                 .outcomes();
 
         assertThat(outcomes.map(Outcome::isSuccess)).containsExactly(true, false, true);
+    }
+
+    @Test
+    void reduce_sameFunctionInALoop_needsFewTasksPerRound() {
+        int fewest = Integer.MAX_VALUE;
+        for (int round = 0; round < 30; round++) {
+            int before = pool.submit(() -> 0).task();
+            assertThat(pool.map(upTo(10_000), n -> 1).reduce(0, Integer::sum)).isEqualTo(10_000);
+            fewest = Math.min(fewest, pool.submit(() -> 0).task() - before - 1);
+        }
+
+        assertThat(fewest).isEqualTo(4);
+    }
+
+    @Test
+    void toList_fewElementsOfUnknownNumberAfterManyQuickOnes_stillSpreadsThem() {
+        GridFunction<Integer, Integer> function = n -> taskNumber();
+        pool.map(upTo(20_000), function).toList();
+
+        assertThat(pool.map(upTo(6).filter(n -> true), function).toList()).doesNotHaveDuplicates();
     }
 }

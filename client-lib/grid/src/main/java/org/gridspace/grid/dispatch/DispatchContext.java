@@ -1,6 +1,7 @@
 package org.gridspace.grid.dispatch;
 
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.gridspace.job.Owner;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskResultEntry;
@@ -46,4 +47,9 @@ public interface DispatchContext {
 
     /** Returns whether a report provably comes from a trusted worker. */
     boolean isTrusted(WorkerReportEntry report);
+
+    /** Asks the space whether a worker has been running a task for more than a moment. Fails during an outage. */
+    default CompletableFuture<Boolean> isRunning(DispatchedTask task) {
+        return CompletableFuture.completedFuture(true);
+    }
 }

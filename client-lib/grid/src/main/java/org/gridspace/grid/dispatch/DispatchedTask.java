@@ -69,4 +69,9 @@ public interface DispatchedTask {
 
     /** Ends a task that was withdrawn before it had a result. */
     void withdrawn();
+
+    /** Returns whether the task is a batch of a mapping, whose time of submission the program has not chosen. */
+    default boolean isOfMapping() {
+        return false;
+    }
 }

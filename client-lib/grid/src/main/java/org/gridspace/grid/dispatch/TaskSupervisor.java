@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.job.Scheduling;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what happens to a task after each run, whether the task was queued for any worker or assigned to a specific
@@ -33,6 +34,7 @@ final class TaskSupervisor {
     private final Executor threads;
     private final LongSupplier clock;
     private final TaskDispatch dispatch;
+    private final @Nullable BatchDeadlines batchDeadlines;
     private final AtomicBoolean hasReportedRerun = new AtomicBoolean();
 
     /** The tasks that run again on a trusted worker. */
@@ -64,6 +66,8 @@ final class TaskSupervisor {
         this.threads = threads;
         this.clock = clock;
         this.rerunsCheckedAtMillis = clock.getAsLong();
+        Duration deadline = scheduling.deadline();
+        this.batchDeadlines = deadline == null ? null : new BatchDeadlines(deadline, context, clock.getAsLong());
         this.dispatch = dispatchFactory.apply(new Outcomes());
     }
 
@@ -73,7 +77,9 @@ final class TaskSupervisor {
 
     /** Runs a task. May block. */
     void submit(DispatchedTask task) {
-        if (scheduling.deadline() != null) {
+        if (batchDeadlines != null && task.isOfMapping()) {
+            batchDeadlines.add(task, clock.getAsLong());
+        } else if (scheduling.deadline() != null) {
             synchronized (submittedAtMillis) {
                 submittedAtMillis.put(task, clock.getAsLong());
             }
@@ -83,7 +89,8 @@ final class TaskSupervisor {
 
     /** Forgets a task that has ended in any way, and stops its remaining attempts. */
     void forget(DispatchedTask task) {
-        if (scheduling.deadline() != null) {
+        if (batchDeadlines != null) {
+            batchDeadlines.remove(task);
             synchronized (submittedAtMillis) {
                 submittedAtMillis.remove(task);
             }
@@ -101,7 +108,8 @@ final class TaskSupervisor {
             threads.execute(() -> reruns.forEach((task, rerun) -> check(task, rerun, now)));
         }
         Duration deadline = scheduling.deadline();
-        if (deadline != null) {
+        if (deadline != null && batchDeadlines != null) {
+            batchDeadlines.tick(now, threads, task -> giveUp(task, deadline));
             List<DispatchedTask> late = removeLate(deadline);
             if (!late.isEmpty()) {
                 threads.execute(() -> late.forEach(task -> giveUp(task, deadline)));

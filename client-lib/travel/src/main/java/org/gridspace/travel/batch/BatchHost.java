@@ -13,4 +13,9 @@ public interface BatchHost {
     default long measure(Object result, GraphSizeEstimator sizes) {
         return sizes.add(result);
     }
+
+    /** Gives the next element the full limit for output. Returns false if the batch has printed too much for that. */
+    default boolean renewOutputLimit() {
+        return true;
+    }
 }

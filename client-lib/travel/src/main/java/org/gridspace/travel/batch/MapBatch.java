@@ -86,7 +86,7 @@ public final class MapBatch implements Callable<@Nullable Object> {
         }
         var output = new BatchOutput((BinaryOperator<@Nullable Object>) reducer, host);
         long startNanos = System.nanoTime();
-        for (int i = 0; i < elements.size() && (i == 0 || !host.isCancelled() && !mustStop(output, startNanos)); i++) {
+        for (int i = 0; i < elements.size() && (i == 0 || !mustStop(output, startNanos, host)); i++) {
             try {
                 output.add(mapper.apply(elements.get(i)));
             } catch (Exception | AssertionError | StackOverflowError e) {
@@ -102,8 +102,10 @@ public final class MapBatch implements Callable<@Nullable Object> {
         return output.finish(has(TIMED) ? System.nanoTime() - startNanos : 0);
     }
 
-    private boolean mustStop(BatchOutput output, long startNanos) {
+    private boolean mustStop(BatchOutput output, long startNanos, BatchHost host) {
         return Thread.currentThread().isInterrupted()
+                || host.isCancelled()
+                || !host.renewOutputLimit() && has(TIMED) // workers that vote must finish the same elements
                 || has(BOUNDED) && output.bytes() > MAX_BOUNDED_BYTES
                 || has(MAY_STOP_EARLY)
                         && (System.nanoTime() - startNanos >= limitNanos || output.bytes() > MAX_OUTPUT_BYTES);
