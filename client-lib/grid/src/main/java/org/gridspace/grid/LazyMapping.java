@@ -6,14 +6,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.stream.Collector;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.gridspace.common.Unreachable;
 import org.gridspace.grid.MapBatchResult.Part;
 import org.gridspace.grid.MapPlan.Delivery;
 import org.gridspace.task.GridFunction;
+import org.gridspace.travel.batch.BatchCollector;
+import org.gridspace.travel.batch.ChainedFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +29,7 @@ final class LazyMapping<R extends @Nullable Object> implements Mapping<R> {
     private final MapJobContext target;
     private final Stream<?> source;
     private final GridFunction<?, ? extends R> function;
+    private final List<Class<?>> classes = new ArrayList<>();
     private boolean isOrdered = true;
     private int batchSize;
     private ProgressOptions progress = ProgressOptions.NONE;
@@ -39,6 +45,22 @@ final class LazyMapping<R extends @Nullable Object> implements Mapping<R> {
         this.target = target;
         this.source = Objects.requireNonNull(source);
         this.function = Objects.requireNonNull(function);
+        classes.add(function.getClass());
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the chain returns what its second function returns
+    public <V extends @Nullable Object> Mapping<V> map(GridFunction<? super R, ? extends V> next) {
+        requireUnstarted();
+        GridFunction<?, ?> chain = new ChainedFunction(function, Objects.requireNonNull(next));
+        var chained = new LazyMapping<V>(target, source, (GridFunction<?, V>) chain);
+        chained.classes.addAll(classes);
+        chained.classes.add(next.getClass());
+        chained.isOrdered = isOrdered;
+        chained.batchSize = batchSize;
+        chained.progress = progress;
+        hasStarted = true;
+        return chained;
     }
 
     @Override
@@ -74,40 +96,61 @@ final class LazyMapping<R extends @Nullable Object> implements Mapping<R> {
 
     private void requireUnstarted() {
         if (hasStarted) {
-            throw new IllegalStateException("this mapping has already been started; call map again for another run");
+            throw new IllegalStateException(
+                    "this mapping has already been started or chained; call map again for another run");
         }
     }
 
-    private MapPlan start(Delivery delivery, @Nullable BinaryOperator<R> reducer) {
+    private MapPlan start(Delivery delivery, @Nullable Object reducer) {
         requireUnstarted();
         hasStarted = true;
-        return new MapPlan(function, reducer, delivery, isOrdered, batchSize, progress);
+        return new MapPlan(function, reducer, List.copyOf(classes), delivery, isOrdered, batchSize, progress);
     }
 
     @Override
     public List<R> toList() {
         List<R> results = new ArrayList<>();
-        forEach(start(Delivery.LIST, null), results::add);
+        forEach(start(Delivery.LIST, null), (value, isCombined) -> results.add(value));
         return Collections.unmodifiableList(results);
     }
 
     @Override
     public R reduce(R identity, BinaryOperator<R> reducer) {
+        classes.add(reducer.getClass());
         List<R> total = new ArrayList<>(Collections.singletonList(identity));
         forEach(
-                start(Delivery.REDUCED, Objects.requireNonNull(reducer)),
-                value -> total.set(0, reducer.apply(total.get(0), value)));
+                start(Delivery.REDUCED, reducer),
+                (value, isCombined) -> total.set(0, reducer.apply(total.get(0), value)));
         return total.get(0);
     }
 
-    private void forEach(MapPlan plan, Consumer<R> action) {
+    @Override
+    @SuppressWarnings({"unchecked", "NullAway"}) // a combined value is a container, and the collector may take null
+    public <A, V extends @Nullable Object> V collect(Collector<? super R, A, V> collector) {
+        BiConsumer<A, ? super R> accumulator = collector.accumulator();
+        classes.add(accumulator.getClass());
+        var total = new AtomicReference<A>(collector.supplier().get());
+        forEach(start(Delivery.REDUCED, new BatchCollector(collector)), (value, isCombined) -> {
+            if (isCombined) {
+                total.set(collector.combiner().apply(total.get(), (A) value));
+            } else {
+                accumulator.accept(total.get(), value);
+            }
+        });
+        return collector.characteristics().contains(Collector.Characteristics.IDENTITY_FINISH)
+                ? (V) total.get()
+                : collector.finisher().apply(total.get());
+    }
+
+    /** @param action receives each value, and whether the worker has combined it from several results */
+    private void forEach(MapPlan plan, BiConsumer<R, Boolean> action) {
         var reader = new CallerSourceReader(
                 source, source.sequential().spliterator(), new ElementBuffer(target.serializes()));
         try (var run = new MapRun(target, plan, reader, new RunningBatches())) {
             reader.push(() -> {
                 for (Part part = run.next(); part != null; part = run.next()) {
                     for (int i = 0; i < part.values().size(); i++) {
-                        action.accept(valueAt(part, i));
+                        action.accept(valueAt(part, i), part.isCombined());
                     }
                 }
             });

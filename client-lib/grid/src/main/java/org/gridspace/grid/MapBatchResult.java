@@ -19,20 +19,22 @@ record MapBatchResult(long ranNanos, int count, List<Part> parts) {
      *
      * @param index the position of the first element in the source
      * @param values one value for each element, or a single one if they were reduced; empty for a failure
+     * @param isCombined whether the worker has reduced or collected the values
      */
     record Part(
             long index,
             int count,
             PackedValues values,
+            boolean isCombined,
             @Nullable Throwable failure) {
-        static Part ofValue(long index, int count, @Nullable Object value) {
+        static Part ofValue(long index, int count, @Nullable Object value, boolean isCombined) {
             var values = new PackedValues.Builder();
             values.add(value);
-            return new Part(index, count, values.build(), null);
+            return new Part(index, count, values.build(), isCombined, null);
         }
 
         static Part ofFailure(long index, Throwable failure) {
-            return new Part(index, 1, new PackedValues.Builder().build(), failure);
+            return new Part(index, 1, new PackedValues.Builder().build(), false, failure);
         }
     }
 
@@ -76,9 +78,9 @@ record MapBatchResult(long ranNanos, int count, List<Part> parts) {
         if (count <= 0) {
             return count == 0 && content instanceof Throwable failure ? Part.ofFailure(index, failure) : null;
         } else if (isReduced) {
-            return Part.ofValue(index, count, content);
+            return Part.ofValue(index, count, content, true);
         }
         PackedValues values = PackedValues.ofArray(content);
-        return values == null || values.size() != count ? null : new Part(index, count, values, null);
+        return values == null || values.size() != count ? null : new Part(index, count, values, false, null);
     }
 }

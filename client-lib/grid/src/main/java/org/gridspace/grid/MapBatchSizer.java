@@ -16,6 +16,7 @@ final class MapBatchSizer {
 
     private static final Duration TARGET_TIME = Duration.ofMillis(500);
     private static final int LIMIT_FACTOR = 4;
+    private static final int COMBINED_DIVISOR = 4;
 
     /** Keeps a batch well within the deadline, even if it runs up to its limit. */
     private static final int BATCHES_PER_DEADLINE = 16;
@@ -41,6 +42,7 @@ final class MapBatchSizer {
     private int size = 1;
     private long shrunkAtNanos;
     private long tinyCount;
+    private long smallestCombinedBytes = Long.MAX_VALUE;
 
     /** @param deadline the job's deadline for each task, or null if there is none */
     MapBatchSizer(@Nullable Duration deadline, long nowNanos) {
@@ -91,6 +93,15 @@ final class MapBatchSizer {
      */
     synchronized int smallest(long total) {
         return total <= MapWindow.MIN ? 1 : (int) Math.min(size, Math.min(tinyCount, 1 + (total - 1) / MIN_BATCHES));
+    }
+
+    /**
+     * Returns the part of a combined result that counts toward {@link #TARGET_BYTES}. A list grows with its batch, but a
+     * table of fixed size does not, and a map of counts grows ever more slowly.
+     */
+    synchronized long growingPartOf(long combinedBytes) {
+        smallestCombinedBytes = Math.min(smallestCombinedBytes, combinedBytes);
+        return (combinedBytes - smallestCombinedBytes) / COMBINED_DIVISOR;
     }
 
     /** Learns from a whole mapping. Unlike single batches, it would have revealed a few slow elements. */

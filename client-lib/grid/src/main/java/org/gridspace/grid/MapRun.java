@@ -13,6 +13,7 @@ import org.gridspace.grid.MapBatchResult.Part;
 import org.gridspace.grid.MapPlan.Delivery;
 import org.gridspace.grid.RunningBatches.Finished;
 import org.gridspace.job.ResultEntry;
+import org.gridspace.travel.batch.BatchCollector;
 import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,9 @@ final class MapRun implements AutoCloseable {
     /** The end of the first batch of reproducible size, if earlier batches had other sizes. */
     private long firstReproducibleEnd;
 
+    /** Null if the results are not combined, or if the program has to collect them itself. */
+    private @Nullable Object reducer;
+
     private long failedIndex = Long.MAX_VALUE;
     private @Nullable IllegalArgumentException unsendable;
     private long resultBytesEach;
@@ -79,6 +83,8 @@ final class MapRun implements AutoCloseable {
         this.progress = new ProgressReporter(plan.progress(), target.line());
         this.isTotalKnown = source.total() >= 0;
         this.hasQuorum = target.scheduling().needs().quorum() > 1;
+        this.reducer =
+                hasQuorum && plan.reducer() instanceof BatchCollector ? null : plan.reducer(); // containers lack equals
         this.isBare = hasQuorum && target.scheduling().same() != null;
     }
 
@@ -264,7 +270,7 @@ final class MapRun implements AutoCloseable {
                 | (hasQuorum ? 0 : MapBatch.TIMED)
                 | (hasQuorum || plan.batchSize() > 0 ? 0 : MapBatch.BOUNDED)
                 | (isBare ? MapBatch.BARE : 0);
-        var batch = new MapBatch(plan.function(), plan.reducer(), slice.values(), options, sizer.limitNanos());
+        var batch = new MapBatch(plan.function(), reducer, slice.values(), options, sizer.limitNanos());
         long submittedNanos = System.nanoTime();
         GridFuture<@Nullable Object> future = target.submitter()
                 .submit(
@@ -272,7 +278,7 @@ final class MapRun implements AutoCloseable {
                         isSingle ? retries - slice.failures() : 0,
                         generators.streamsOf(slice, isAdaptive() && slice.number() >= 0));
         long bytesEach = slice.bytesEach() + (plan.delivery().isStream() ? resultBytesEach : 0);
-        running.add(slice, future, slice.count() * bytesEach, submittedNanos);
+        running.add(slice, reducer != null, future, slice.count() * bytesEach, submittedNanos);
     }
 
     private void onFinished(Finished batch) {
@@ -292,8 +298,8 @@ final class MapRun implements AutoCloseable {
             return;
         }
         MapBatchResult reply = isBare
-                ? MapBatchResult.of(Part.ofValue(batch.slice().index(), 1, result))
-                : MapBatchResult.parse(result, batch.slice(), plan.reducer() != null);
+                ? MapBatchResult.of(Part.ofValue(batch.slice().index(), 1, result, false))
+                : MapBatchResult.parse(result, batch.slice(), batch.isCombined());
         if (reply == null) {
             onFailed(batch, new TaskFailed("the worker returned a malformed result for a batch of elements"));
         } else {
@@ -305,7 +311,7 @@ final class MapRun implements AutoCloseable {
         ElementSlice slice = batch.slice();
         long ranNanos = Math.min(reply.ranNanos(), batch.roundTripNanos());
         totalRanNanos += ranNanos;
-        long growingBytes = plan.reducer() == null ? batch.resultBytes() : 0;
+        long growingBytes = batch.isCombined() ? sizer.growingPartOf(batch.resultBytes()) : batch.resultBytes();
         resultBytesEach = growingBytes / reply.count();
         sizer.onFinished(reply.count(), ranNanos, growingBytes, batch.submittedNanos(), System.nanoTime());
         window.onFinished(ranNanos, batch.roundTripNanos(), waitedAtNanos - batch.submittedNanos() > 0);
@@ -347,6 +353,12 @@ final class MapRun implements AutoCloseable {
                 || batch.hasResult(ResultEntry.Kind.REFUSED);
         if (isOfGrid && !isOfBatch) { // the space is lost or rejects the job's tasks
             throw (GridException) failure;
+        } else if (batch.isCombined()
+                && plan.reducer() instanceof BatchCollector
+                && failure.getCause() instanceof ResultRefusedException) {
+            reducer = null; // an untrusted worker may not return this kind of container
+            source.putBack(slice);
+            return;
         } else if (slice.count() > 1) {
             sizer.onFailed(slice.count(), System.nanoTime());
             if (!repeatWhole(slice, Math.max(1, target.scheduling().retries()))) {

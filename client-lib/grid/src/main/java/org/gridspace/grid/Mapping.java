@@ -3,14 +3,16 @@ package org.gridspace.grid;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.stream.Collector;
 import java.util.stream.Stream;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.task.GridFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A pending {@code map} call, which applies a function to many elements on a grid; see {@link GridExecutor#map(Stream,
- * org.gridspace.task.GridFunction)}. Nothing runs until {@link #toList}, {@link #stream}, {@link #outcomes} or
- * {@link #reduce} is called. Only one of these may be called, once. Confined to one thread, which also reads the
+ * org.gridspace.task.GridFunction)}. Nothing runs until {@link #toList}, {@link #stream}, {@link #outcomes},
+ * {@link #reduce} or {@link #collect} is called. Only one of these may be called, once. Confined to one thread, which also reads the
  * source, except as described for {@link #stream}.
  *
  * <p>Elements are grouped into batches, and each batch runs as one task. Batch sizes follow the measured time and
@@ -25,6 +27,18 @@ import org.jspecify.annotations.Nullable;
  */
 @PublicApi
 public interface Mapping<R extends @Nullable Object> {
+    /**
+     * Applies a further function to each result. Both functions run in the same task, so the value between them is never
+     * sent, and a retry repeats both. The returned mapping has this mapping's settings, and replaces it.
+     *
+     * @param <V> the type of the new results
+     * @param next the function, which runs on the workers like a task
+     * @return a mapping that has not started yet
+     */
+    default <V extends @Nullable Object> Mapping<V> map(GridFunction<? super R, ? extends V> next) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement map");
+    }
+
     /**
      * Delivers results as they arrive, instead of in the order of the elements. A slow element then delays no results
      * of other batches.
@@ -95,9 +109,25 @@ public interface Mapping<R extends @Nullable Object> {
      *
      * @param identity the value to start from, which is also the result for an empty source
      * @param reducer an associative function, which is sent to the workers; for an {@linkplain #unordered unordered}
-     *     mapping it must also be commutative
+     *     mapping it must also be commutative. It may change and return its first argument
      * @return the combined value
      * @throws ElementFailed as soon as any element has failed; the rest are cancelled
      */
     R reduce(R identity, BinaryOperator<R> reducer);
+
+    /**
+     * Runs the mapping and collects its results. Each batch is accumulated on its worker, and this program combines the
+     * containers in order and applies the finisher.
+     *
+     * @param <A> the type of the containers
+     * @param <V> the type of the collected value
+     * @param collector a collector that would also work in a parallel stream
+     * @return the collected value
+     * @throws ElementFailed as soon as any element has failed; the rest are cancelled
+     */
+    default <A, V extends @Nullable Object> V collect(Collector<? super R, A, V> collector) {
+        try (Stream<R> results = stream()) {
+            return results.collect(collector);
+        }
+    }
 }

@@ -26,10 +26,12 @@ final class RunningBatches {
     /**
      * A batch whose future is done.
      *
+     * @param isCombined whether the batch has a reducer
      * @param reservedBytes the memory that was reserved for its elements and results
      */
     record Finished(
             ElementSlice slice,
+            boolean isCombined,
             GridFuture<@Nullable Object> future,
             long reservedBytes,
             long submittedNanos,
@@ -54,11 +56,16 @@ final class RunningBatches {
         }
     }
 
-    void add(ElementSlice slice, GridFuture<@Nullable Object> future, long reservedBytes, long submittedNanos) {
+    void add(
+            ElementSlice slice,
+            boolean isCombined,
+            GridFuture<@Nullable Object> future,
+            long reservedBytes,
+            long submittedNanos) {
         futures.add(future);
         bytes += reservedBytes;
         Runnable onDone = () -> {
-            finished.add(new Finished(slice, future, reservedBytes, submittedNanos, System.nanoTime()));
+            finished.add(new Finished(slice, isCombined, future, reservedBytes, submittedNanos, System.nanoTime()));
             wake();
         };
         if (future instanceof TaskFuture<?> task) {

@@ -26,10 +26,15 @@ public final class TaskOutcomeSerializer {
 
     /** Like {@link #of(Object)}, but the constants and singletons of the task's program keep their identity. */
     public static byte[] ofTask(@Nullable Object value, Object task) throws IOException {
+        return of(value, hooksOf(task));
+    }
+
+    /** Returns the hooks with which {@link #ofTask} writes. */
+    public static WriteHooks hooksOf(Object task) {
         Object function = MapBatch.functionOf(task);
         ClassShippingRules rules =
                 ClassShippingRules.forTaskClass(ProgramClassFinder.find(function, function.getClass()));
-        return of(value, new WriteHooks() {
+        return new WriteHooks() {
             @Override
             public StaticFieldIndex staticFields() {
                 return rules.staticFields();
@@ -39,7 +44,7 @@ public final class TaskOutcomeSerializer {
             public boolean isLibrary(Class<?> type) {
                 return !rules.isProgram(type);
             }
-        });
+        };
     }
 
     private static byte[] of(@Nullable Object value, WriteHooks hooks) throws IOException {

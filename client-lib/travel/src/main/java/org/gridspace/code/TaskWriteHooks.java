@@ -7,14 +7,17 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gridspace.code.ClassReferences.Member;
 import org.gridspace.graph.DeclaredFields;
 import org.gridspace.graph.ObjectNumbers;
 import org.gridspace.graph.StaticFieldIndex;
 import org.gridspace.graph.TaskRandomSeeder;
+import org.gridspace.graph.UnsafeFieldAccessor;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.travel.value.AttachedState;
@@ -216,7 +219,19 @@ final class TaskWriteHooks implements WriteHooks {
         if (shared != null) {
             shared.warnIfCopied(object);
         }
-        return object;
+        return object instanceof CompletableFuture<?> future ? outcomeOf(future) : object;
+    }
+
+    /** Leaves out the dependent actions, which a completed future keeps until all of them have run. */
+    private static Object outcomeOf(CompletableFuture<?> future) {
+        Class<?> type = future.getClass();
+        if (type != CompletableFuture.class && !type.getName().startsWith("org.gridspace.grid.") || !future.isDone()) {
+            return future;
+        }
+        var outcome = new CompletableFuture<Object>();
+        UnsafeFieldAccessor result = Objects.requireNonNull(UnsafeFieldAccessor.of(CompletableFuture.class, "result"));
+        result.set(outcome, result.get(future));
+        return outcome;
     }
 
     @Override

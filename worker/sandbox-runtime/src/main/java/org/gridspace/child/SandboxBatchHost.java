@@ -1,15 +1,22 @@
 package org.gridspace.child;
 
+import java.io.IOException;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
+import java.security.PrivilegedActionException;
+import java.security.PrivilegedExceptionAction;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.gridspace.graph.GraphSizeEstimator;
 import org.gridspace.travel.batch.BatchHost;
+import org.gridspace.travel.batch.MapBatch;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the batches of mappings in a sandbox process. Confined to the task thread, except for {@link #cancel}. */
 @SuppressWarnings("removal") // needed while supported Java versions have a security manager
 final class SandboxBatchHost implements BatchHost {
     private final CapturedOutput output;
+    private @Nullable JobClassLoader loader;
     private int number = -1; // guarded by this, as is the next field
     private boolean isUnstoppable;
     private volatile boolean isCancelled;
@@ -23,6 +30,13 @@ final class SandboxBatchHost implements BatchHost {
         number = task;
         isUnstoppable = false;
         isCancelled = false;
+    }
+
+    /** Runs a batch of the job that has the given loader. */
+    @Nullable
+    Object call(MapBatch batch, JobClassLoader job) throws Exception {
+        loader = job;
+        return batch.call(this);
     }
 
     /** Records that the task is not a batch, just before it runs. */
@@ -60,5 +74,20 @@ final class SandboxBatchHost implements BatchHost {
     @Override
     public boolean renewOutputLimit() {
         return output.renewLimit();
+    }
+
+    @Override
+    public @Nullable Object copy(Object result) throws IOException {
+        JobClassLoader job = Objects.requireNonNull(loader);
+        try {
+            return AccessController.doPrivileged(new PrivilegedExceptionAction<@Nullable Object>() {
+                @Override
+                public @Nullable Object run() throws IOException {
+                    return BatchHost.copy(result, job.resultHooks(), job, job.readHooks());
+                }
+            });
+        } catch (PrivilegedActionException e) {
+            throw new IOException(e.getCause());
+        }
     }
 }

@@ -115,7 +115,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
     private @Nullable Object call(@Nullable Object body) throws Exception {
         if (body instanceof MapBatch batch) {
             deserialized = true;
-            return batch.call(batchHost);
+            return batchHost.call(batch, loader);
         }
         batchHost.onOtherTask();
         if (body instanceof Callable<?> callable) {

@@ -8,10 +8,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.code.TaskOutcomeSerializer;
+import org.gridspace.graph.ReadHooks;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.batch.BatchHost;
+import org.gridspace.travel.batch.MapBatch;
 import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.worker.sandbox.TaskReply;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
@@ -144,7 +147,9 @@ final class ThreadTaskRunner implements TaskRunner {
         }
         try {
             Object value = null;
-            if (body instanceof Callable<?> callable) {
+            if (body instanceof MapBatch batch) {
+                value = batch.call(hostOf(batch));
+            } else if (body instanceof Callable<?> callable) {
                 value = callable.call();
             } else if (body instanceof Runnable runnable) {
                 runnable.run();
@@ -159,6 +164,15 @@ final class ThreadTaskRunner implements TaskRunner {
                 return failureReply(thrown, null); // not serializable: report only its description
             }
         }
+    }
+
+    private BatchHost hostOf(MapBatch batch) {
+        return new BatchHost() {
+            @Override
+            public @Nullable Object copy(Object result) throws IOException {
+                return BatchHost.copy(result, TaskOutcomeSerializer.hooksOf(batch), program, ReadHooks.TRUSTING);
+            }
+        };
     }
 
     private byte[] bytes(@Nullable Object value, @Nullable Object task) throws IOException {

@@ -1,7 +1,6 @@
 package org.gridspace.travel.batch;
 
 import java.util.concurrent.Callable;
-import java.util.function.BinaryOperator;
 import org.gridspace.task.GridFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +41,14 @@ public final class MapBatch implements Callable<@Nullable Object> {
     /**
      * Creates a batch.
      *
-     * @param reducer combines the results of neighboring elements; null to return all results
+     * @param reducer a {@code BinaryOperator} or {@link BatchCollector} that combines neighboring results, or
+     *     null to return all results
      * @param options a combination of the constants of this class
      * @param limitNanos the time after which a batch with {@link #MAY_STOP_EARLY} starts no further element
      */
     public MapBatch(
             GridFunction<?, ?> function,
-            @Nullable BinaryOperator<?> reducer,
+            @Nullable Object reducer,
             PackedValues elements,
             int options,
             long limitNanos) {
@@ -59,9 +59,10 @@ public final class MapBatch implements Callable<@Nullable Object> {
         this.limitNanos = limitNanos;
     }
 
-    /** Returns the object that the program wrote: the function if the task is a batch, or else the task itself. */
+    /** Returns the object that the program wrote: the first function if the task is a batch, or else the task itself. */
     public static Object functionOf(Object task) {
-        return task instanceof MapBatch batch ? batch.function : task;
+        Object function = task instanceof MapBatch batch ? batch.function : task;
+        return function instanceof ChainedFunction chain ? functionOf(chain.first) : function;
     }
 
     public PackedValues elements() {
@@ -84,11 +85,11 @@ public final class MapBatch implements Callable<@Nullable Object> {
         if (has(BARE)) {
             return mapper.apply(elements.get(0));
         }
-        var output = new BatchOutput((BinaryOperator<@Nullable Object>) reducer, host);
+        var output = new BatchOutput(reducer, host);
         long startNanos = System.nanoTime();
         for (int i = 0; i < elements.size() && (i == 0 || !mustStop(output, startNanos, host)); i++) {
             try {
-                output.add(mapper.apply(elements.get(i)));
+                output.add(mapper.apply(elements.get(i)), i + 1 == elements.size());
             } catch (Exception | AssertionError | StackOverflowError e) {
                 if (!has(CATCHES)) {
                     throw e;
