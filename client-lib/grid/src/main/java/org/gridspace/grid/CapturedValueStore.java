@@ -65,4 +65,9 @@ final class CapturedValueStore implements BlobStore {
         storedValues.forEach(CountedBlob::release);
         storedValues.clear();
     }
+
+    /** Returns the size of the stored values. */
+    synchronized long bytes() {
+        return storedValues.stream().mapToLong(CountedBlob::bytes).sum();
+    }
 }

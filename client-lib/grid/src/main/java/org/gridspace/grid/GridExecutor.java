@@ -189,6 +189,17 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
     }
 
     /**
+     * Deletes a broadcast value from the hosts and workers, as soon as the tasks that have been submitted with it have
+     * finished. Submitting another task that holds the supplier then fails with an {@code IllegalArgumentException}.
+     * Without this call, the value is deleted after the supplier has been garbage collected, or when the job ends.
+     * Releasing a value again has no effect.
+     *
+     * @param broadcast a supplier that {@link #broadcast} has returned
+     * @throws IllegalArgumentException if the supplier is not from this executor's {@code broadcast}
+     */
+    default void release(Supplier<?> broadcast) {}
+
+    /**
      * Defines a value that each process creates for itself, such as a model that is loaded from a file or a connection.
      * A process calls the factory at its first {@code get()} and keeps the result for all later tasks of this executor.
      * If the factory throws, {@code get()} throws too, and the next {@code get()} calls the factory again. A checked

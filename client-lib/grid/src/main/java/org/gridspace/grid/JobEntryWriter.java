@@ -4,10 +4,12 @@ import java.net.ProtocolException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.gridspace.code.BroadcastRegistry;
 import org.gridspace.code.CodeJar;
 import org.gridspace.code.JobFiles;
 import org.gridspace.code.LargeValueRegistry;
@@ -46,7 +48,8 @@ final class JobEntryWriter {
     private final UploadedJars uploadedJars; // modified under sendLock
     private final JobInputStore inputs;
     private final LargeValueRegistry large;
-    private final CapturedValueStore published;
+    private final CapturedValueStore factories;
+    private final BroadcastRegistry broadcasts = new BroadcastRegistry();
     private final ClassPathPublisher program;
     private final JobWarnings warnings;
     private final Object sendLock = new Object();
@@ -75,7 +78,7 @@ final class JobEntryWriter {
                         context::print,
                         Timeout.SPACE_OUTAGE.nanos()));
         this.large = new LargeValueRegistry(inputs::storeCaptured);
-        this.published = captured(null);
+        this.factories = captured(null);
         var uploader = new ClassPathUploader(inputs, session.classPathCache(), PrivateFolders.ofUser());
         this.program =
                 new ClassPathPublisher(uploader, options, session.shippingMode() == ProgramTravel.LOCAL, trusted.key());
@@ -180,25 +183,40 @@ final class JobEntryWriter {
         return new CapturedValueStore(inputs, large, shared);
     }
 
-    /** Stores a broadcast value until the job has finished. */
+    /** Stores a broadcast value for as long as tasks can use it. */
     <T extends @Nullable Object> Supplier<T> broadcast(T value, Class<?> caller) {
-        return warnings.whileSending(() -> session.packer().broadcast(value, caller, published));
+        broadcasts.collectIfDue();
+        CapturedValueStore stored = captured(null);
+        try {
+            Supplier<T> supplier = warnings.whileSending(() -> session.packer().broadcast(value, caller, stored));
+            broadcasts.add(supplier, stored.bytes(), stored::release);
+            return supplier;
+        } catch (RuntimeException e) {
+            stored.release();
+            throw e;
+        }
+    }
+
+    BroadcastRegistry broadcasts() {
+        return broadcasts;
     }
 
     /** Stores the factory of a per-process value until the job has finished. */
     <T extends @Nullable Object> Supplier<T> perProcess(Callable<? extends T> factory) {
-        return warnings.whileSending(() -> session.packer().<T>perProcess(factory, published));
+        return warnings.whileSending(() -> session.packer().<T>perProcess(factory, factories));
     }
 
     JobWarnings warnings() {
         return warnings;
     }
 
-    /** Stops renewing the job's stored data. Called when the job has finished. */
-    void close() {
-        published.release();
+    /** Stops renewing the finished job's stored data. The future completes when its values have been deleted. */
+    CompletableFuture<?> close() {
+        broadcasts.close();
+        factories.release();
         large.close();
         inputs.close();
+        return inputs.blobs().deletions();
     }
 
     private JobSpecEntry jobEntry(PackedTask first, List<InputEntry> stored) {

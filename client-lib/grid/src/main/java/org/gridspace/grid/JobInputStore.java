@@ -155,7 +155,8 @@ final class JobInputStore implements AutoCloseable {
         }
         try {
             RetainedBlobs.Blob stored = store("the data captured by the task", content::writeTo, null);
-            return new CountedBlob(stored.reference().toString(), () -> blobs.release(stored));
+            return new CountedBlob(
+                    stored.reference().toString(), stored.reference().length(), () -> blobs.release(stored));
         } catch (RequestDenied e) {
             if (e.getCause() instanceof ProtocolException) {
                 return null;
@@ -171,7 +172,8 @@ final class JobInputStore implements AutoCloseable {
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
                 content.writeTo(out);
             }
-            return new CountedBlob(file.toString(), () -> file.toFile().delete());
+            return new CountedBlob(
+                    file.toString(), Files.size(file), () -> file.toFile().delete());
         } catch (IOException e) {
             throw new GridUnavailable(
                     "cannot write the task's captured values to a temporary file: " + e.getMessage()

@@ -223,6 +223,11 @@ final class JobMaster {
         return Uploads.run(() -> sender.broadcast(value, caller));
     }
 
+    /** Implements {@link GridExecutor#release}. */
+    void release(Supplier<?> broadcast) {
+        sender.broadcasts().release(broadcast, job);
+    }
+
     /** Implements {@link GridExecutor#perProcess}. */
     <T extends @Nullable Object> Supplier<T> perProcess(Callable<? extends T> factory) {
         lifecycle.requireOpen();
@@ -251,6 +256,7 @@ final class JobMaster {
         }
         if (packed.usesSpaceState() || mentions != null && !mentions.isEmpty()) {
             state.onStatefulTask();
+            sender.broadcasts().keepDropped();
         }
         session.onCode().accept(packed.code().sha256(), future.loader());
 
@@ -297,7 +303,7 @@ final class JobMaster {
                         abort(new GridUnavailable("job " + name + " has ended, because the JVM is exiting", null)));
         reportCancellation("the program is exiting");
         outage.close();
-        CompletableFuture<?> closed = connection.get().closeAtExit();
+        CompletableFuture<?> closed = CompletableFuture.allOf(connection.get().closeAtExit(), sender.close());
         resultFolder.close();
         return outage.isOngoing() ? CompletableFuture.completedFuture(null) : closed;
     }
@@ -370,7 +376,7 @@ final class JobMaster {
         SpaceClients.removeExitAction(onExit);
         outage.close();
         monitor.stop();
-        sender.close();
+        CompletableFuture<?> deleted = sender.close();
         CompletableFuture<?> disconnected =
                 connection.close(CompletableFuture.runAsync(heap::close, session.callbacks()));
         resultFolder.close();
@@ -380,7 +386,7 @@ final class JobMaster {
                 .thenCompose(told -> told);
         CompletableFuture<?> written = outage.isOngoing()
                 ? CompletableFuture.completedFuture(null) // what remains in the space expires
-                : CompletableFuture.allOf(disconnected, dispatchClosed, creditsWritten);
+                : CompletableFuture.allOf(disconnected, dispatchClosed, creditsWritten, deleted);
         CompletableFuture.allOf(written, CompletableFuture.runAsync(progress::end, session.callbacks()))
                 .orTimeout(CLEANUP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .whenComplete((done, failure) -> lifecycle.ended());

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -60,8 +61,9 @@ final class RetainedBlobs implements AutoCloseable {
     private final ThreadPoolExecutor background = new ThreadPoolExecutor(
             1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named("gridspace-inputs"));
 
-    private final Map<BlobReference, Blob> blobs = new HashMap<>(); // guarded by this, as are the next two fields
+    private final Map<BlobReference, Blob> blobs = new HashMap<>(); // guarded by this, as are the next three fields
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
+    private CompletableFuture<?> lastDeletion = CompletableFuture.completedFuture(null);
     private boolean isClosed;
     private volatile Hosts hosts; // written under this
     private volatile boolean isSuspended;
@@ -290,8 +292,13 @@ final class RetainedBlobs implements AutoCloseable {
         }
         Hosts at = hosts;
         for (; blob.uploads > blob.users; blob.uploads--) {
-            background.execute(() -> drop(blob.reference, at));
+            lastDeletion = CompletableFuture.runAsync(() -> drop(blob.reference, at), background);
         }
+    }
+
+    /** Returns a future that completes when the hosts have been told of all blobs that were released so far. */
+    synchronized CompletableFuture<?> deletions() {
+        return lastDeletion;
     }
 
     private void drop(BlobReference reference, Hosts at) {

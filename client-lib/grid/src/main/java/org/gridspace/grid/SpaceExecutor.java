@@ -123,6 +123,11 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     }
 
     @Override
+    public void release(Supplier<?> broadcast) {
+        master.release(Objects.requireNonNull(broadcast));
+    }
+
+    @Override
     public <T extends @Nullable Object> Supplier<T> perProcess(GridCallable<? extends T> factory) {
         return master.perProcess(Objects.requireNonNull(factory));
     }

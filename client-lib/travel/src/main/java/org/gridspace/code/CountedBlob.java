@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class CountedBlob {
     private final String name;
+    private final long bytes;
     private final Runnable deletion;
     private final AtomicInteger users = new AtomicInteger(1);
 
@@ -17,7 +18,8 @@ public final class CountedBlob {
      * @param name the name under which tasks fetch the blob as an input
      * @param deletion deletes the blob without blocking
      */
-    public CountedBlob(String name, Runnable deletion) {
+    public CountedBlob(String name, long bytes, Runnable deletion) {
+        this.bytes = bytes;
         this.name = name;
         this.deletion = deletion;
     }
@@ -25,6 +27,10 @@ public final class CountedBlob {
     /** Returns the name under which tasks fetch the blob as an input. */
     public String name() {
         return name;
+    }
+
+    public long bytes() {
+        return bytes;
     }
 
     /** Adds a user, unless the blob has been deleted already. */

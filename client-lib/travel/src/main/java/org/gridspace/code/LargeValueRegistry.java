@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.gridspace.graph.GraphSnapshot;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LargeValueRegistry implements AutoCloseable {
     private static final int MAX_VALUES = 256;
-    private static final int MAX_VALUES_USED_ONCE = 8;
+
     private static final int MAX_SIGHTINGS = 4096;
+
+    /** A value is forgotten when this many later tasks have brought new values, unless it has been used meanwhile. */
+    private static final int MAX_IDLE_GENERATIONS = 3;
 
     private final Storage storage;
 
@@ -29,6 +33,27 @@ public final class LargeValueRegistry implements AutoCloseable {
 
     private final Map<Integer, Sighting> sightings = new LinkedHashMap<>(); // guarded by this
     private volatile boolean isClosed;
+
+    /** Counts the tasks that have brought new values. */
+    private final AtomicLong generation = new AtomicLong();
+
+    /** Outlives the entries, so that values which a program uses in turn are forgotten only once. Guarded by this. */
+    private final WeakIdentityMap<Usage> usages = new WeakIdentityMap<>();
+
+    /** Records the pauses between the uses of an object, in generations. */
+    private final class Usage {
+        private long last = generation.get();
+        private long longestPause;
+
+        synchronized void record() {
+            longestPause = Math.max(longestPause, generation.get() - last);
+            last = generation.get();
+        }
+
+        synchronized boolean hasEnded() {
+            return generation.get() - last >= Math.max(MAX_IDLE_GENERATIONS, 2 * longestPause + 1);
+        }
+    }
 
     /** Stores the blobs of a job. */
     @FunctionalInterface
@@ -83,12 +108,13 @@ public final class LargeValueRegistry implements AutoCloseable {
     private static final class Entry extends SoftReference<LargeValue> {
         private final int key;
         private final Blobs blobs;
+        private final Usage usage;
         private final long bytes;
         private volatile long usedAtNanos = System.nanoTime();
-        private volatile boolean isReused;
 
-        Entry(LargeValue value, Blobs blobs, long bytes) {
+        Entry(LargeValue value, Blobs blobs, Usage usage, long bytes) {
             super(value);
+            this.usage = usage;
             this.key = System.identityHashCode(value.root());
             this.blobs = blobs;
             this.bytes = bytes;
@@ -121,7 +147,8 @@ public final class LargeValueRegistry implements AutoCloseable {
             return null;
         }
         entry.usedAtNanos = System.nanoTime();
-        entry.isReused = true;
+
+        entry.usage.record();
         return value;
     }
 
@@ -165,8 +192,9 @@ public final class LargeValueRegistry implements AutoCloseable {
         }
         var blobs = new Blobs();
         var value = new LargeValue(root, snapshot, blobs);
-        var entry = new Entry(value, blobs, bytes);
-        entry.isReused = isRepeated;
+        var entry = new Entry(value, blobs, usageOf(root), bytes);
+        entry.usage.record();
+
         for (Entry other = entries.putIfAbsent(entry.key, entry);
                 other != null;
                 other = entries.putIfAbsent(entry.key, entry)) {
@@ -179,9 +207,18 @@ public final class LargeValueRegistry implements AutoCloseable {
         return value;
     }
 
-    /** Forgets the least recently used values beyond a quarter of the heap, except for the given ones. */
+    private synchronized Usage usageOf(Object root) {
+        return usages.computeIfAbsent(root, Usage::new);
+    }
+
+    /**
+     * Forgets the values that newer ones have replaced, and the least recently used ones beyond a quarter of the heap.
+     *
+     * @param spared the values of the task that has just brought new ones
+     */
     void trim(Collection<LargeValue> spared) {
         record Use(Entry entry, long ageNanos) {}
+        generation.incrementAndGet();
         long now = System.nanoTime();
         List<Use> newestFirst = entries.values().stream()
                 .map(entry -> new Use(entry, now - entry.usedAtNanos))
@@ -189,14 +226,13 @@ public final class LargeValueRegistry implements AutoCloseable {
                 .toList();
         long bytes = 0;
         int count = 0;
-        int usedOnce = 0;
+
         for (Use use : newestFirst) {
             Entry entry = use.entry();
             LargeValue value = entry.get();
             bytes += entry.bytes;
-            boolean isExcess = ++count > MAX_VALUES
-                    || bytes > Runtime.getRuntime().maxMemory() / 4
-                    || !entry.isReused && ++usedOnce > MAX_VALUES_USED_ONCE;
+            boolean isExcess =
+                    ++count > MAX_VALUES || bytes > Runtime.getRuntime().maxMemory() / 4 || entry.usage.hasEnded();
             if (value == null || isExcess && !spared.contains(value)) {
                 forget(entry);
             }

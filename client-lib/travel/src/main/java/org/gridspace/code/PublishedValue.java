@@ -4,6 +4,7 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gridspace.travel.value.ProcessValue;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ final class PublishedValue<T extends @Nullable Object> implements Supplier<T>, S
     private final transient TaskClasses classes;
     private final transient Set<String> libraryClasses;
     private final transient List<Object> stateHolders;
+    private transient volatile @Nullable Consumer<BlobStore> retention;
 
     /**
      * Creates the supplier of a value that has been stored.
@@ -45,6 +47,23 @@ final class PublishedValue<T extends @Nullable Object> implements Supplier<T>, S
     @Override
     public T get() {
         return local.get();
+    }
+
+    ProcessValue handle() {
+        return handle;
+    }
+
+    /** Sets the action behind {@link #retainFor}, for a value that may be deleted before its job ends. */
+    void setRetention(Consumer<BlobStore> action) {
+        retention = action;
+    }
+
+    /** Keeps the stored value for as long as a task, or another stored value, that refers to it. */
+    void retainFor(BlobStore user) {
+        Consumer<BlobStore> action = retention;
+        if (action != null) {
+            action.accept(user);
+        }
     }
 
     @Nullable

@@ -186,6 +186,7 @@ public final class TaskPacker {
                 TaskEnvironment.Snapshot settings =
                         kind.environment().current(program, job.listedProperties(), areWorkersLocal);
                 CodeJar jar = kind.jar(job.files(settings.properties()));
+                graph.retainPublishedValues();
                 body.assignStreams(streams);
                 byte[] bytes =
                         body.toEnvelope(settings.encoded(), values.constant()).toByteArray();
@@ -272,6 +273,9 @@ public final class TaskPacker {
                     what
                             + " cannot be stored, because the hosts of the space run a release without large values. Upgrade the grid's services first",
                     null);
+        }
+        if (!input.isEmpty()) { // not a trial
+            graph.retainPublishedValues();
         }
         return input;
     }

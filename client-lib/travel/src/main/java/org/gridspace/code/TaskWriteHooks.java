@@ -54,6 +54,7 @@ final class TaskWriteHooks implements WriteHooks {
     private final Set<Member> lambdas = new HashSet<>();
     private final List<Object> stateHolders = new ArrayList<>(0);
     private final List<Object> generators = new ArrayList<>(0);
+    private final List<PublishedValue<?>> publishedValues = new ArrayList<>(0);
     private @Nullable Class<?> outerClass;
     private @Nullable Object function;
     private boolean isFunctionNext;
@@ -100,6 +101,7 @@ final class TaskWriteHooks implements WriteHooks {
             included = included.and(form.written().classes());
             libraryClasses.addAll(form.written().libraryClasses());
             generators.addAll(form.written().generators);
+            publishedValues.addAll(form.written().publishedValues);
             stateHolders.addAll(form.written().stateHolders);
         }
         return this;
@@ -182,6 +184,11 @@ final class TaskWriteHooks implements WriteHooks {
         return functionMethod;
     }
 
+    /** Keeps the broadcast values that the graph refers to for as long as the graph's own blobs. */
+    void retainPublishedValues() {
+        publishedValues.forEach(value -> value.retainFor(blobs));
+    }
+
     /** Returns the random number generators in the graph. */
     List<Object> generators() {
         return generators;
@@ -211,6 +218,8 @@ final class TaskWriteHooks implements WriteHooks {
         }
         if (object instanceof PublishedValue<?> published) {
             include(published);
+        } else if (object instanceof ProcessValue copy && copy.original() instanceof PublishedValue<?> original) {
+            publishedValues.add(original);
         } else if (withoutSharedObjects != null && object instanceof HeapObject) {
             throw new IllegalArgumentException(withoutSharedObjects + " holds a shared object of class "
                     + object.getClass().getName() + "; let the tasks capture that object directly");
@@ -247,6 +256,7 @@ final class TaskWriteHooks implements WriteHooks {
             throw new IllegalArgumentException(
                     "a supplier from broadcast or perProcess can be used only by the tasks of the executor that created it; call the method on this executor too");
         }
+        publishedValues.add(published);
         included = included.and(published.classes());
         libraryClasses.addAll(published.libraryClasses());
         stateHolders.addAll(published.stateHolders());

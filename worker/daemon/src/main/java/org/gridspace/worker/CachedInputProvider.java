@@ -106,9 +106,12 @@ final class CachedInputProvider implements InputProvider {
     /** Captured objects are named by a reference to their content. Any task that knows the reference may read them. */
     private CompletableFuture<Path> find(String input) {
         BlobReference captured = BlobReference.parse(input);
-        return captured != null
-                ? borrow(new InputCache.InputKey("captured", false, captured))
-                : lookup.find(input).thenCompose(found -> borrow(wanted(input, found)));
+        if (captured == null) {
+            return lookup.find(input).thenCompose(found -> borrow(wanted(input, found)));
+        }
+        CompletableFuture<Path> path = borrow(InputCache.InputKey.ofValue(captured));
+        downloads.values().add(job, captured, ValueSweeper.hostsOf(client));
+        return path;
     }
 
     private static Reply refusal(PieceRequest.OpenInput request, Throwable failure) {

@@ -67,6 +67,11 @@ final class InputCache {
             this(name, isFolder, content, false);
         }
 
+        /** Returns the key of a captured or broadcast value. */
+        static InputKey ofValue(BlobReference blob) {
+            return new InputKey("captured", false, blob);
+        }
+
         /** Returns the key of an archive. No master gives a class path entry such a name. */
         static InputKey ofArchive(BlobReference blob) {
             return new InputKey(BlobFile.DOWNLOAD, false, blob, true);
@@ -268,7 +273,9 @@ final class InputCache {
         if (input.stamp.files() + 1 < store.reservedFiles(input)) {
             throw new NoSuchFileException(place.resolve(input.key.name()).toString());
         }
-        if (mayOutlastWorker) {
+        if (input.key.equals(InputKey.ofValue(input.key.content()))) {
+            index.remove(place); // the next worker would not know when to delete it
+        } else if (mayOutlastWorker) {
             index.add(place, input.key, input.stamp.files() + 1);
         }
     }

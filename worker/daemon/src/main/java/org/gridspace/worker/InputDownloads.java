@@ -36,6 +36,7 @@ final class InputDownloads implements AutoCloseable {
     private final InputCache cache;
     private final @Nullable ChunkExchange peers;
     private final Executor threads;
+    private final ValueSweeper values;
     /** The bytes that have come from the hosts without passing through {@link #peers}. */
     private final LongAdder directBytes = new LongAdder();
 
@@ -54,6 +55,19 @@ final class InputDownloads implements AutoCloseable {
         this.cache = cache;
         this.peers = peers;
         this.threads = threads;
+        this.values = new ValueSweeper(this::deleteValue, threads);
+    }
+
+    ValueSweeper values() {
+        return values;
+    }
+
+    private boolean deleteValue(BlobReference blob) {
+        boolean isDeleted = cache.store().deleteIfUnused(InputCache.InputKey.ofValue(blob));
+        if (isDeleted) {
+            stopServing(key -> key.blobs.equals(List.of(blob)), Runnable::run);
+        }
+        return isDeleted;
     }
 
     InputCache cache() {
@@ -106,9 +120,10 @@ final class InputDownloads implements AutoCloseable {
         return list;
     }
 
-    /** Stops serving the data of a job, without blocking. */
+    /** Stops serving the data of a job and deletes its values, without blocking. */
     void end(UUID job) {
         stopServing(key -> key.job.equals(job), threads);
+        values.end(job);
     }
 
     /** Stops serving some lists, and deletes the archives that no other list needs. */
@@ -123,7 +138,8 @@ final class InputDownloads implements AutoCloseable {
         }
         if (!unneeded.isEmpty()) {
             served.keySet().forEach(key -> key.blobs.forEach(unneeded::remove));
-            deletions.execute(() -> unneeded.forEach(cache.store()::deleteArchive));
+            deletions.execute(
+                    () -> unneeded.forEach(blob -> cache.store().deleteIfUnused(InputCache.InputKey.ofArchive(blob))));
         }
     }
 

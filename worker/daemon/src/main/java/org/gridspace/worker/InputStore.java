@@ -308,17 +308,18 @@ final class InputStore {
         countAsDeleted(input);
     }
 
-    /** Deletes an archive that has been downloaded completely. */
-    void deleteArchive(BlobReference blob) {
-        CachedInput archive;
+    /** Deletes an input that has been downloaded completely. Returns false if it is in use or still arriving. */
+    boolean deleteIfUnused(InputKey key) {
+        CachedInput input;
         synchronized (this) {
-            archive = all.get(InputKey.ofArchive(blob));
-            if (archive == null || !archive.isStored || !archive.isUnused()) {
-                return;
+            input = all.get(key);
+            if (input == null || !input.isStored || !input.isUnused()) {
+                return input == null || input.isUnfinished;
             }
-            remove(archive);
+            remove(input);
         }
-        deleteRemoved(archive);
+        deleteRemoved(input);
+        return true;
     }
 
     /** Stops the work on an input for which no task waits any longer. */

@@ -411,6 +411,7 @@ final class JobProcessPool implements TaskRunnerProvider {
      */
     @Override
     public void evictIdle() {
+        inputs.values().tick();
         if (!evictionLock.writeLock().tryLock()) {
             return;
         }

@@ -2,9 +2,14 @@ package org.gridspace.child;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.AccessController;
+import java.security.PrivilegedAction;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.task.JobSpace;
 import org.gridspace.travel.value.GeneratorCopies;
@@ -20,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("removal") // needed while supported Java versions have a security manager
 final class BroadcastValueReader implements PerProcessValueCache.Reader {
     private final ClassLoader loader;
+    private final Map<String, Path> files = new ConcurrentHashMap<>();
 
     BroadcastValueReader(ClassLoader loader) {
         this.loader = loader;
@@ -34,6 +40,22 @@ final class BroadcastValueReader implements PerProcessValueCache.Reader {
         }
     }
 
+    @Override
+    public boolean isDeleted(String input) {
+        Path file = files.get(input);
+        boolean isDeleted = file == null
+                || AccessController.doPrivileged(new PrivilegedAction<Boolean>() {
+                    @Override
+                    public Boolean run() {
+                        return !Files.exists(file);
+                    }
+                });
+        if (isDeleted) {
+            files.remove(input);
+        }
+        return isDeleted;
+    }
+
     private final class ReadAction implements PrivilegedExceptionAction<@Nullable Object> {
         private final String input;
         private final GeneratorCopies generators;
@@ -45,7 +67,9 @@ final class BroadcastValueReader implements PerProcessValueCache.Reader {
 
         @Override
         public @Nullable Object run() throws IOException, ClassNotFoundException {
-            try (InputStream in = ValueFiles.open(JobSpace.current().input(input))) {
+            Path file = JobSpace.current().input(input);
+            files.put(input, file);
+            try (InputStream in = ValueFiles.open(file)) {
                 return generators.readShared(in, loader, ReadHooks.TRUSTING);
             }
         }

@@ -128,7 +128,8 @@ class LargeValueRegistryTest {
                 content.writeTo(out);
             }
             storedBytes += Files.size(file);
-            return new CountedBlob(file.toString(), () -> file.toFile().delete());
+            return new CountedBlob(
+                    file.toString(), Files.size(file), () -> file.toFile().delete());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -7,6 +7,7 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.console.outcome.ExitCode;
+import org.gridspace.server.chunk.ChunkDirectory;
 
 /**
  * Closes a resource from a JVM shutdown hook (on SIGTERM or SIGINT) unless it was closed earlier. The hook stops
@@ -86,6 +87,7 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
         try {
             if (!done.await(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("shutdown did not complete within {} s; exiting anyway", CLOSE_TIMEOUT.toSeconds());
+                ChunkDirectory.deleteTemporary();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,9 +2,11 @@ package org.gridspace.local.inprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.Serializable;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridFuture;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.JobSpace;
 import org.junit.jupiter.api.AfterAll;
@@ -182,5 +185,49 @@ class BroadcastTest {
         } finally {
             OTHER_TASK_MAY_END.countDown();
         }
+    }
+
+    @Test
+    void release_valueOfAnUnfinishedTask_servesThatTaskButNoLaterOne() {
+        Supplier<String> inner = pool.broadcast("inner");
+        Supplier<List<Supplier<String>>> outer = pool.broadcast(List.of(inner));
+        GridFuture<String> running = pool.submit(() -> {
+            await().until(() -> CALLS.get() > 0);
+            return outer.get().get(0).get();
+        });
+
+        pool.release(inner);
+        pool.release(outer);
+        pool.release(outer);
+        CALLS.set(1);
+
+        assertThat(running.join()).isEqualTo("inner");
+        assertThatThrownBy(() -> pool.submit(() -> outer.get()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("released");
+    }
+
+    @Test
+    void release_otherSuppliers_areRefused() {
+        try (GridExecutor other = grid.executor("other")) {
+            for (Supplier<?> supplier : List.<Supplier<?>>of(() -> 1, other.broadcast(1), pool.perProcess(() -> 1))) {
+                assertThatThrownBy(() -> pool.release(supplier)).isInstanceOf(IllegalArgumentException.class);
+            }
+        }
+    }
+
+    @Test
+    void broadcast_onlyAReturnedCopyOfTheSupplierIsLeft_keepsTheValue() {
+        Supplier<String> copy = pool.map(List.of(pool.broadcast("kept")), supplier -> supplier)
+                .toList()
+                .get(0);
+        var dropped = new WeakReference<>(pool.broadcast("dropped"));
+
+        await().until(() -> {
+            System.gc();
+            return dropped.refersTo(null);
+        });
+
+        assertThat(pool.submit(() -> copy.get()).join()).isEqualTo("kept");
     }
 }

@@ -22,6 +22,7 @@ public final class LargeValueCopy {
 
     private final List<@Nullable Object> objects;
     private final GraphSnapshot snapshot;
+    private final Path file;
     private final long bytes;
     private final GeneratorCopies generators = new GeneratorCopies();
     private boolean isReusable;
@@ -30,6 +31,7 @@ public final class LargeValueCopy {
     LargeValueCopy(Path file, ClassLoader loader, GraphSnapshot.Scope scope, ReadHooks first)
             throws IOException, ClassNotFoundException {
         ReadHooks hooks = generators.after(first);
+        this.file = file;
         bytes = Files.size(file);
         try (InputStream in = new BufferedInputStream(ValueFiles.open(file), BUFFER_BYTES)) {
             objects = ObjectGraph.readAll(in, bytes, loader, hooks);
@@ -76,5 +78,9 @@ public final class LargeValueCopy {
 
     long bytes() {
         return bytes;
+    }
+
+    Path file() {
+        return file;
     }
 }

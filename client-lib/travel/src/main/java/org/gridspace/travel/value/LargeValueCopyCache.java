@@ -3,6 +3,7 @@ package org.gridspace.travel.value;
 import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.lang.ref.SoftReference;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -52,6 +53,7 @@ public final class LargeValueCopyCache {
     }
 
     private static final class Kept extends SoftReference<LargeValueCopy> {
+        private final Path file;
         private final long bytes;
 
         /** The turn of the only task that may use the copy without another comparison. */
@@ -59,6 +61,7 @@ public final class LargeValueCopyCache {
 
         Kept(LargeValueCopy copy) {
             super(copy);
+            this.file = copy.file();
             this.bytes = copy.bytes();
         }
     }
@@ -114,6 +117,11 @@ public final class LargeValueCopyCache {
     }
 
     private LargeValueCopy load(String input) throws IOException {
+        for (Iterator<Kept> all = kept.values().iterator(); all.hasNext(); ) {
+            if (!Files.exists(all.next().file)) { // The worker has deleted a value that the job no longer uses.
+                all.remove();
+            }
+        }
         try {
             return new LargeValueCopy(inputs.path(input), loader, scope, hooks);
         } catch (ClassNotFoundException e) {

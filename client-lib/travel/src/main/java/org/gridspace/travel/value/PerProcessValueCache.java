@@ -2,6 +2,7 @@ package org.gridspace.travel.value;
 
 import java.io.IOException;
 import java.lang.ref.SoftReference;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -26,6 +27,9 @@ public final class PerProcessValueCache implements ReadHooks {
     private final Reader reader;
     private final Map<UUID, Entry> entries = new ConcurrentHashMap<>();
 
+    /** The number of entries from which the next new value causes a search for deleted ones. */
+    private volatile int nextSweepSize;
+
     /** The values that tasks have asked for since the last call of {@link #reportDraws}. */
     private final Set<Entry> used = ConcurrentHashMap.newKeySet();
 
@@ -40,6 +44,11 @@ public final class PerProcessValueCache implements ReadHooks {
         /** Returns the object graph in the named input, by means of {@link GeneratorCopies#readShared}. */
         @Nullable
         Object read(String input, GeneratorCopies generators) throws IOException, ClassNotFoundException;
+
+        /** Returns whether the file of an input that has been read is gone, because its job no longer uses it. */
+        default boolean isDeleted(String input) {
+            return false;
+        }
     }
 
     /** One value of the process. It stays the same object for as long as anything refers to it. */
@@ -47,7 +56,7 @@ public final class PerProcessValueCache implements ReadHooks {
         private final String input;
         private final boolean isFactory;
         private volatile GeneratorCopies generators = new GeneratorCopies();
-        private @Nullable SoftReference<Object> broadcast; // guarded by this
+        private volatile @Nullable SoftReference<Object> broadcast; // written under this
         private final Supplier<@Nullable Object> created = new LazyValue<@Nullable Object>(this);
 
         Entry(ProcessValue handle) {
@@ -64,6 +73,7 @@ public final class PerProcessValueCache implements ReadHooks {
         private synchronized @Nullable Object broadcastValue() {
             Object value = broadcast == null ? null : broadcast.get();
             if (value == null) {
+                forgetDeleted(this);
                 Object read = read();
                 value = read == null ? NULL : read;
                 broadcast = new SoftReference<>(value);
@@ -96,6 +106,27 @@ public final class PerProcessValueCache implements ReadHooks {
         Entry entry = Objects.requireNonNullElse(entries.putIfAbsent(handle.id(), fresh), fresh);
         used.add(entry);
         return entry.isFactory ? entry.created : new LazyValue<@Nullable Object>(entry);
+    }
+
+    /**
+     * Soft references alone would let the values of a loop fill the heap. Equal values have the same file, which
+     * therefore does not tell whether an earlier one is still in use.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    private void forgetDeleted(Entry wanted) {
+        if (entries.size() >= nextSweepSize) {
+            for (Iterator<Entry> all = entries.values().iterator(); all.hasNext(); ) {
+                Entry entry = all.next();
+                if (entry != wanted
+                        && !entry.isFactory
+                        && entry.broadcast != null
+                        && (reader.isDeleted(entry.input)
+                                || entry.input.equals(wanted.input) && !used.contains(entry))) {
+                    all.remove();
+                }
+            }
+            nextSweepSize = entries.size() + entries.size() / 4;
+        }
     }
 
     /** Returns whether {@link #reportDraws} has anything to check. */

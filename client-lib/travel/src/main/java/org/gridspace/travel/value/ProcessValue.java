@@ -1,7 +1,10 @@
 package org.gridspace.travel.value;
 
 import java.io.Serializable;
+import java.lang.ref.WeakReference;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.gridspace.task.JobSpace;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +19,28 @@ public final class ProcessValue implements Supplier<@Nullable Object>, Serializa
     private static final String NOT_IN_A_TASK = "this copy of a broadcast or per-process supplier works only in a"
             + " running task; in the program, use the supplier that the executor has returned";
 
+    /** The suppliers that the executors of this process have returned, by ID. */
+    private static final Map<UUID, WeakReference<Object>> ORIGINALS = new ConcurrentHashMap<>();
+
     private final long idHigh;
     private final long idLow;
     private final String input;
     private final boolean isFactory;
     private transient volatile @Nullable Supplier<?> found;
+
+    /** Keeps the program's supplier, and so its value, alive for a handle that a task has returned. */
+    private static final class Original implements Supplier<Object> {
+        private final Object supplier;
+
+        Original(Object supplier) {
+            this.supplier = supplier;
+        }
+
+        @Override
+        public Object get() {
+            return supplier;
+        }
+    }
 
     /**
      * Creates a handle.
@@ -44,8 +64,24 @@ public final class ProcessValue implements Supplier<@Nullable Object>, Serializa
         return input;
     }
 
-    boolean isFactory() {
+    /** Returns whether this is the handle of a per-process value. */
+    public boolean isFactory() {
         return isFactory;
+    }
+
+    /** Names the supplier that the copies of this handle in this process keep alive, or with null forgets it. */
+    public void setOriginal(@Nullable Object supplier) {
+        if (supplier == null) {
+            ORIGINALS.remove(id());
+        } else {
+            ORIGINALS.put(id(), new WeakReference<>(supplier));
+        }
+    }
+
+    /** Returns the supplier of {@link #setOriginal}, or null. */
+    public @Nullable Object original() {
+        WeakReference<Object> original = ORIGINALS.get(id());
+        return original == null ? null : original.get();
     }
 
     void bind(Supplier<?> value) {
@@ -55,7 +91,7 @@ public final class ProcessValue implements Supplier<@Nullable Object>, Serializa
     @Override
     public @Nullable Object get() {
         Supplier<?> value = found;
-        if (value == null) {
+        if (value == null || value instanceof Original) {
             value = valuesOfThisProcess().find(this);
             found = value;
         }
@@ -73,5 +109,11 @@ public final class ProcessValue implements Supplier<@Nullable Object>, Serializa
     /** Leaves out the value, which an object graph would include although its field is transient. */
     private Object writeReplace() {
         return new ProcessValue(id(), input, isFactory);
+    }
+
+    private Object readResolve() {
+        Object original = original();
+        found = original == null ? null : new Original(original);
+        return this;
     }
 }

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.Os;
@@ -19,10 +21,13 @@ import org.jspecify.annotations.Nullable;
  * data directory uses a temporary directory, which is deleted on close or, if the process is killed, by the next host
  * process that starts. Thread-safe.
  */
-final class ChunkDirectory implements AutoCloseable {
+public final class ChunkDirectory implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ChunkDirectory.class.getName());
     private static final String PREFIX = "gridspace-pieces-";
     private static final String LOCK = "lock";
+
+    /** The temporary directories of this process that have not been deleted. */
+    private static final Set<Path> TEMPORARY = ConcurrentHashMap.newKeySet();
 
     private final Path path;
     private final @Nullable ExclusiveFileLock claim;
@@ -44,8 +49,20 @@ final class ChunkDirectory implements AutoCloseable {
         Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
         sweep(temporary);
         Path made = Files.createTempDirectory(temporary, PREFIX);
+        TEMPORARY.add(made);
         return new ChunkDirectory(
                 made, ExclusiveFileLock.tryAcquire(made.resolve(LOCK)).orElseThrow());
+    }
+
+    /** Deletes the temporary directories of this process, which is exiting before its hosts have been closed. */
+    public static void deleteTemporary() {
+        for (Path folder : TEMPORARY) {
+            try {
+                delete(folder);
+            } catch (IOException | UncheckedIOException e) {
+                LOG.log(Level.WARNING, "cannot delete " + folder + "; the next host that starts will delete it: " + e);
+            }
+        }
     }
 
     Path path() {
@@ -84,14 +101,25 @@ final class ChunkDirectory implements AutoCloseable {
         }
     }
 
-    private static void delete(Path folder) throws IOException {
+    /** Deletes the lock last, so that the next host finishes an interrupted deletion. */
+    private static synchronized void delete(Path folder) throws IOException {
+        if (!Files.exists(folder)) {
+            return;
+        }
+        Path lock = folder.resolve(LOCK);
         List<Path> files;
         try (Stream<Path> all = Files.walk(folder)) {
-            files = all.sorted(Comparator.reverseOrder()).toList();
+            files = all.skip(1)
+                    .filter(file -> !file.equals(lock))
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
         }
         for (Path file : files) {
             Files.deleteIfExists(file);
         }
+        Files.deleteIfExists(lock);
+        Files.deleteIfExists(folder);
+        TEMPORARY.remove(folder);
     }
 
     @Override

@@ -175,6 +175,7 @@ public final class ChunkService implements AutoCloseable {
             }
             if (request instanceof PieceRequest.Drop drop) {
                 here.drop(drop.names());
+                sentChunks.forget(drop.names());
                 others.broadcastOnce(host -> host.ask(number -> new PieceRequest.Drop(number, drop.names()))
                         .answer());
                 return new Reply.Done(sequence);

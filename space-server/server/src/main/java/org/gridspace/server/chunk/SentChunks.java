@@ -42,4 +42,9 @@ final class SentChunks {
         }
         return oldest;
     }
+
+    /** Forgets chunks that may have been deleted, so that the next request finds out. */
+    synchronized void forget(List<ChunkHash> names) {
+        names.forEach(sentAtNanos::remove);
+    }
 }
