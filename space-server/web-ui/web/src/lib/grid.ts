@@ -12,6 +12,16 @@ export interface Statement {
   remedy?: string;
 }
 
+/** The progress of a job in one unit, such as "elements". */
+export interface Work {
+  unit: string;
+  total: number;
+  totalKnown: boolean;
+  returned: number;
+  failed: number;
+  cancelled: number;
+}
+
 export interface Job {
   job: string;
   name: string;
@@ -28,6 +38,7 @@ export interface Job {
   waiting: number;
   failed: number;
   cancelled: number;
+  elements?: Work | null;
   verdict: Statement;
   notes: Statement[];
 }
@@ -83,10 +94,19 @@ export function slotsInUse(grid: Grid): string {
     : `${atLeast}${count(busy)} of ${count(total(workers, (each) => each.slots))} slots busy`;
 }
 
-/** Returns how many tasks have ended in any way: "7,418 of 10,000 tasks". */
+/** Returns the counts of a job in elements if it has mappings, and otherwise in tasks. Only tasks are known to run. */
+export function workOf(job: Job): Work & { running: number; waiting: number } {
+  return job.elements
+    ? { ...job.elements, running: 0, waiting: 0 }
+    : { ...job, unit: 'tasks', total: job.submitted, totalKnown: true };
+}
+
+/** Returns how much has ended: "7,418 of 10,000 tasks". Cancelled elements do not count, as most were never sent. */
 export function progressOf(job: Job): string {
-  const ended: number = total([job.returned, job.failed, job.cancelled], (each) => each);
-  return job.submitted < 0 ? 'Unknown number of tasks' : `${count(ended)} of ${counted(job.submitted, 'task')}`;
+  const work: Work = workOf(job);
+  const ended: number = total([work.returned, work.failed, job.elements ? 0 : work.cancelled], (each) => each);
+  const all: string = `${work.totalKnown ? '' : 'at least '}${counted(work.total, work.unit.slice(0, -1))}`;
+  return work.total < 0 ? 'Unknown number of tasks' : `${count(ended)} of ${all}`;
 }
 
 export function hasStragglers(job: Job): boolean {

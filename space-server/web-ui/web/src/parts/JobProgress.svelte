@@ -1,8 +1,8 @@
 <script lang="ts">
   import { ofJob, post } from '../lib/api';
-  import { type Job, progressOf, timeLeftOf } from '../lib/grid';
+  import { type Job, progressOf, timeLeftOf, workOf } from '../lib/grid';
   import { address } from '../lib/place.svelte';
-  import { count } from '../lib/words';
+  import { count, counted } from '../lib/words';
   import Ask from './Ask.svelte';
   import Icon from './Icon.svelte';
   import ProgressBar, { STATES } from './ProgressBar.svelte';
@@ -10,6 +10,7 @@
   /** Shows how far a job is, and offers its downloads and its cancellation. */
   let { job, unlocked }: { job: Job; unlocked: boolean } = $props();
 
+  const work: ReturnType<typeof workOf> = $derived(workOf(job));
   let asking: boolean = $state(false);
 
   async function cancel(): Promise<void> {
@@ -21,10 +22,10 @@
   class="card progress"
   aria-label="Progress"
   data-state={job.state}
-  data-total={job.submitted}
-  data-done={job.returned}
-  data-failed={job.failed}
-  data-cancelled={job.cancelled}
+  data-total={work.total}
+  data-done={work.returned}
+  data-failed={work.failed}
+  data-cancelled={work.cancelled}
   data-running={job.running}
   data-waiting={job.waiting}
 >
@@ -51,10 +52,11 @@
   <ProgressBar {job} />
   <div class="row head">
     <div class="legend num">
-      {#each STATES.filter(({ name }) => job[name] > 0) as { name, label, color } (name)}
-        <span style:--color="var(--{color})">{count(job[name])} {label}</span>
+      {#each STATES.filter(({ name }) => work[name] > 0) as { name, label, color } (name)}
+        <span style:--color="var(--{color})">{count(work[name])} {label}</span>
       {/each}
-      {#if job.waiting > 0}<span style:--color="var(--line)">{count(job.waiting)} waiting</span>{/if}
+      {#if work.waiting > 0}<span style:--color="var(--line)">{count(work.waiting)} waiting</span>{/if}
+      {#if job.elements && job.running > 0}{counted(job.running, 'task')} running{/if}
       {#if job.submitted < 0}The job's program has not reported its task counts.{/if}
     </div>
     <span class="origin faint cut">

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { type Job, originOf, progressOf, timeLeftOf } from '../lib/grid';
+  import { type Job, originOf, progressOf, timeLeftOf, workOf } from '../lib/grid';
   import { address } from '../lib/place.svelte';
   import { count } from '../lib/words';
   import ProgressBar from './ProgressBar.svelte';
@@ -19,7 +19,7 @@
       <p class="small row num">
         <span class="grow cut">
           {progressOf(job)}
-          {#if job.failed > 0}· <span class="failed">{count(job.failed)} failed</span>{/if}
+          {#if workOf(job).failed > 0}· <span class="failed">{count(workOf(job).failed)} failed</span>{/if}
         </span>
         {timeLeftOf(job)}
       </p>

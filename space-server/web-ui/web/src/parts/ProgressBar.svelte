@@ -9,15 +9,17 @@
 </script>
 
 <script lang="ts">
-  import type { Job } from '../lib/grid';
+  import { type Job, workOf } from '../lib/grid';
 
-  /** Shows the tasks of a job by state. The same numbers always appear as text beside it. */
+  /** Shows the work of a job by state, if its total is known. The same numbers always appear as text beside it. */
   let { job }: { job: Job } = $props();
+
+  const work: ReturnType<typeof workOf> = $derived(workOf(job));
 </script>
 
 <div aria-hidden="true">
-  {#each STATES.filter(({ name }) => job[name] > 0) as { name, color } (name)}
-    <i style:width="{(100 * job[name]) / Math.max(1, job.submitted)}%" style:background="var(--{color})"></i>
+  {#each STATES.filter(({ name }) => work.totalKnown && work[name] > 0) as { name, color } (name)}
+    <i style:width="{(100 * work[name]) / Math.max(1, work.total)}%" style:background="var(--{color})"></i>
   {/each}
 </div>
 

@@ -176,7 +176,8 @@ final class BlobSpool implements AutoCloseable {
             }
         }
 
-        long length() {
+        @Override
+        public long length() {
             return length;
         }
 

@@ -3,6 +3,7 @@ package org.gridspace.grid;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.ProtocolException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobReference;
@@ -78,13 +80,7 @@ final class JobInputStore implements AutoCloseable {
                 return;
             }
             boolean isFolder = Files.isDirectory(path);
-            ContentWriter files = out -> {
-                if (isFolder) {
-                    FolderArchiver.write(path, out);
-                } else {
-                    Files.copy(path, out);
-                }
-            };
+            var files = new InputFiles(path, isFolder);
             entries.add(entry(name, isFolder, storeRetained("input " + name + " (" + path + ")", files, files)));
         });
         return entries;
@@ -98,6 +94,33 @@ final class JobInputStore implements AutoCloseable {
     @FunctionalInterface
     interface ContentWriter {
         void to(OutputStream out) throws IOException;
+
+        /** Returns the approximate size of the content in bytes, or -1 if it is unknown. */
+        default long length() {
+            return -1;
+        }
+    }
+
+    private record InputFiles(Path path, boolean isFolder) implements ContentWriter {
+        @Override
+        public void to(OutputStream out) throws IOException {
+            if (isFolder) {
+                FolderArchiver.write(path, out);
+            } else {
+                Files.copy(path, out);
+            }
+        }
+
+        @Override
+        public long length() {
+            try (Stream<Path> all = Files.walk(path.toRealPath())) {
+                return all.filter(Files::isRegularFile)
+                        .mapToLong(file -> file.toFile().length())
+                        .sum();
+            } catch (IOException | UncheckedIOException e) {
+                return -1; // the upload reports the cause
+            }
+        }
     }
 
     private RetainedBlobs.Blob store(String what, ContentWriter writing, @Nullable ContentWriter files) {

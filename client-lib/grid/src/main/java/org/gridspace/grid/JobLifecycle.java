@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.gridspace.failure.GridException;
-import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +26,7 @@ final class JobLifecycle {
     private final TaskWindow window;
     private final Runnable onDrained;
     private final TaskCounters counters = new TaskCounters();
+    private final ElementCounters elements = new ElementCounters();
     private final JobStatistics statistics = new JobStatistics();
     private final ConcurrentHashMap<Integer, SubmittedTask> unfinished = new ConcurrentHashMap<>();
 
@@ -91,7 +91,10 @@ final class JobLifecycle {
             var submitted = new SubmittedTask(nextNumber++, future);
             admitted++;
             counters.submitted();
-            statistics.onSubmitted(unfinished.size(), future.body() instanceof MapBatch);
+            statistics.onSubmitted(unfinished.size(), submitted.isBatch());
+            if (!submitted.isBatch()) {
+                elements.onTaskSubmitted();
+            }
             unfinished.put(submitted.number(), submitted);
             return submitted;
         } catch (InterruptedException e) {
@@ -139,10 +142,14 @@ final class JobLifecycle {
     TaskCounters.Counts counts() {
         lock.lock();
         try {
-            return counters.counts(unfinished.size());
+            return counters.counts(unfinished.size(), elements.counts());
         } finally {
             lock.unlock();
         }
+    }
+
+    ElementCounters elements() {
+        return elements;
     }
 
     JobStatistics statistics() {
@@ -200,6 +207,9 @@ final class JobLifecycle {
         submitted.end();
         lock.lock();
         try {
+            if (!submitted.isBatch()) {
+                elements.onTaskEnded(submitted.future());
+            }
             admitted--;
             notFull.signal();
         } finally {

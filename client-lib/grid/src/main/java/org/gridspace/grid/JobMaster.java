@@ -97,7 +97,12 @@ final class JobMaster {
         boolean usesFiles =
                 session.workerMonitor() != null && options.scheduling().needs().quorum() <= 1;
         this.resultFolder = new ResultFolder(usesFiles ? trusted.key() : null);
-        this.progress = new JobProgress(name, options.progress(), context.statusLine(), context::taskCounts);
+        this.progress = new JobProgress(
+                name,
+                options.progress(),
+                context.statusLine(),
+                context::taskCounts,
+                sender.inputs().blobs().monitor());
         this.creditReporter = new CreditReporter(session);
         var outcomes = new JobOutcomes(context, state, connection::get, reader, heap, creditReporter, progress);
         var workers = new JobDispatchContext(context, outcomes::discard);
@@ -177,7 +182,9 @@ final class JobMaster {
                 true,
                 this::widenWindow,
                 lifecycle::slots,
-                batchSizers);
+                batchSizers,
+                lifecycle.elements(),
+                sender.inputs().blobs().monitor());
     }
 
     /**

@@ -11,24 +11,29 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reports how many tasks of a job have finished, if the job's options ask for that. Thread-safe. */
+/** Reports how many tasks and elements of a job have finished, if the job's options ask for that. Thread-safe. */
 final class JobProgress {
     private static final System.Logger LOG = System.getLogger(JobProgress.class.getName());
 
     private final String name;
     private final ProgressOptions options;
-    private final StatusLine line;
+
     private final Supplier<TaskCounters.Counts> counts;
     private final Set<LongSupplier> upcoming = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isReporting = new AtomicBoolean();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private volatile @Nullable ProgressReporter reporter;
+    private final @Nullable ProgressReporter reporter;
     private volatile @Nullable ScheduledFuture<?> ticks;
 
-    JobProgress(String name, ProgressOptions options, StatusLine line, Supplier<TaskCounters.Counts> counts) {
+    JobProgress(
+            String name,
+            ProgressOptions options,
+            StatusLine line,
+            Supplier<TaskCounters.Counts> counts,
+            UploadMonitor uploads) {
         this.name = name;
         this.options = options;
-        this.line = line;
+        this.reporter = options.isWanted() ? new ProgressReporter(options, line, uploads) : null;
         this.counts = counts;
     }
 
@@ -38,10 +43,10 @@ final class JobProgress {
      * @param threads runs the listeners, which may block
      */
     void start(ScheduledExecutorService timer, Executor threads) {
-        if (!options.isWanted()) {
+        if (reporter == null) {
             return;
         }
-        reporter = new ProgressReporter(options, line);
+        reporter.measureRateFrom(0, System.nanoTime());
         Runnable tick = () -> {
             if (isReporting.compareAndSet(false, true)) {
                 threads.execute(() -> {
@@ -76,18 +81,20 @@ final class JobProgress {
     @SuppressWarnings("checkstyle:IllegalCatch") // the program's listeners may throw anything
     private synchronized void report() {
         ProgressReporter started = reporter;
-        if (started == null) {
+        if (started == null || ticks == null) {
             return;
         }
         upcoming.removeIf(tasks -> tasks.getAsLong() == 0);
         TaskCounters.Counts now = counts.get();
-        long total = now.submitted();
+        ElementCounters.Counts all = now.elements();
+        long done = all == null ? (long) now.returned() + now.failed() + now.cancelled() : all.done();
+        long total = all == null ? now.submitted() : all.isTotalKnown() ? all.total() : -1;
         for (LongSupplier tasks : upcoming) {
             long more = tasks.getAsLong();
             total = more < 0 || total < 0 ? -1 : total + more;
         }
         try {
-            started.report((long) now.returned() + now.failed() + now.cancelled(), total);
+            started.report(done, total);
         } catch (RuntimeException | AssertionError e) {
             if (hasWarned.compareAndSet(false, true)) {
                 LOG.log(

@@ -12,6 +12,7 @@ import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
+import org.gridspace.job.ElementCountEntry;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.StatusEntry;
@@ -41,6 +42,9 @@ final class JobRetention {
                         clear(
                                 new JobDetailsEntry(),
                                 count(census, JobDetailsEntry.class) - JobDetailsEntry.MAX_PER_SPACE),
+                        clear(
+                                new ElementCountEntry(),
+                                count(census, ElementCountEntry.class) - StatusEntry.MAX_PER_SPACE),
                         trimTimings(count(census, TimingEntry.class))));
     }
 

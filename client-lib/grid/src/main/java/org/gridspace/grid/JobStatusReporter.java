@@ -42,6 +42,7 @@ final class JobStatusReporter {
     private final Supplier<TaskCounters.Counts> taskCounts;
     private final JobStatistics statistics;
     private final ReplacedEntry status;
+    private final ReplacedEntry elementCounts;
     private final JobDetailsWriter details;
     private final JobRetention retention;
     private final JobLogWriter log;
@@ -73,6 +74,7 @@ final class JobStatusReporter {
         this.statistics = context.lifecycle().statistics();
         this.threads = context.grid().callbacks();
         this.status = new ReplacedEntry(client, LEASE_MILLIS);
+        this.elementCounts = new ReplacedEntry(client, LEASE_MILLIS);
         this.details = new JobDetailsWriter(client, job, statistics, threads, LEASE_MILLIS);
         this.retention = new JobRetention(client, job);
         this.log = log;
@@ -173,6 +175,10 @@ final class JobStatusReporter {
 
     /** Writes a new status entry and then removes the previous one. */
     private CompletableFuture<SpaceLease> write(TaskCounters.Counts present, DualClockTime now) {
+        ElementCounters.Counts elements = present.elements();
+        if (elements != null) { // first, so that a reader of the status finds counts that are at least as new
+            elementCounts.write(elements.toEntry(job));
+        }
         StatusEntry entry = StatusEntry.template(job);
         entry.name = name;
         entry.client = Onlooker.ownName();

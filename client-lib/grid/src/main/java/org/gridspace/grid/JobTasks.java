@@ -21,7 +21,6 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskResultEntry;
-import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,7 +131,7 @@ final class JobTasks {
                         task.future().cancel(true);
                         return;
                     }
-                    if (task.future().body() instanceof MapBatch) {
+                    if (task.isBatch()) {
                         task.future().cancel(false);
                     } else if (!task.future().isDone()) {
                         neverStarted.add(task.future());
@@ -253,7 +252,7 @@ final class JobTasks {
 
         @Override
         public boolean isOfMapping() {
-            return submitted.future().body() instanceof MapBatch;
+            return submitted.isBatch();
         }
 
         @Override
@@ -360,7 +359,7 @@ final class JobTasks {
                 lifecycle.counters().cancelled();
                 future.cancel(false);
             } else if (failure == null) {
-                if (vote.value() instanceof Object[] items && future.body() instanceof MapBatch) {
+                if (vote.value() instanceof Object[] items && submitted.isBatch()) {
                     List<Throwable> failed = MapBatchResult.failuresIn(items);
                     lifecycle.statistics().failures().addElements(number(), vote.result(), failed);
                 }

@@ -31,6 +31,11 @@ final class MapInputSource {
         return total < 0 ? -1 : Math.max(0, total - read) + returnedCount;
     }
 
+    /** Returns the number of elements that have been read. */
+    long readCount() {
+        return read;
+    }
+
     /** Returns the index of the first element that was put back, or {@link Long#MAX_VALUE} if there is none. */
     long firstReturned() {
         ElementSlice first = returned.peek();

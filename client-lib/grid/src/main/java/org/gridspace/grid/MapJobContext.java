@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param submitter submits the batches
  * @param scheduling the job's scheduling options
- * @param line the terminal line that shows the progress bar
+ * @param line prints to standard error
  * @param serializes whether the elements are known to be sent to another process, so that their size matters
  * @param window see {@link JobLifecycle#widenWindow}
  * @param slots see {@link JobLifecycle#slots}
@@ -28,7 +28,9 @@ record MapJobContext(
         boolean serializes,
         IntSupplier window,
         LongSupplier slots,
-        Map<List<Class<?>>, MapBatchSizer> sizers) {
+        Map<List<Class<?>>, MapBatchSizer> sizers,
+        ElementCounters elements,
+        UploadMonitor uploads) {
     /** Creates a target whose window never grows. */
     MapJobContext(Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes) {
         this(
@@ -38,7 +40,9 @@ record MapJobContext(
                 serializes,
                 () -> TaskWindow.MIN_TASKS,
                 Runtime.getRuntime()::availableProcessors,
-                new ConcurrentHashMap<>());
+                new ConcurrentHashMap<>(),
+                new ElementCounters(),
+                new UploadMonitor());
     }
 
     /** Submits a batch as a task. */

@@ -38,6 +38,7 @@ final class MapRun implements AutoCloseable {
     private final SourceReader reader;
     private final RunningBatches running;
     private final MapResultBuffer parts;
+    private final ElementCounters.OfMapping counters;
     private final ProgressReporter progress;
     private final long maxBytes = Runtime.getRuntime().maxMemory() / 8;
     private final boolean hasQuorum;
@@ -60,6 +61,7 @@ final class MapRun implements AutoCloseable {
     private @Nullable IllegalArgumentException unsendable;
     private long resultBytesEach;
     private long done;
+    private long failedCount;
     private long totalRanNanos;
     private int deaths;
     private boolean isTotalKnown;
@@ -80,8 +82,9 @@ final class MapRun implements AutoCloseable {
         this.window =
                 plan.delivery().isStream() && target.serializes() ? MapWindow.ofStream(maxBytes) : new MapWindow();
         this.parts = new MapResultBuffer(plan.isOrdered());
-        this.progress = new ProgressReporter(plan.progress(), target.line());
+        this.progress = new ProgressReporter(plan.progress(), target.line(), target.uploads());
         this.isTotalKnown = source.total() >= 0;
+        this.counters = target.elements().new OfMapping();
         this.hasQuorum = target.scheduling().needs().quorum() > 1;
         this.reducer =
                 hasQuorum && plan.reducer() instanceof BatchCollector ? null : plan.reducer(); // containers lack equals
@@ -124,6 +127,7 @@ final class MapRun implements AutoCloseable {
     }
 
     private void end() {
+        publishCounts();
         Throwable failure = unsendable != null ? unsendable : reader.failure();
         if (failure != null) {
             throw unchecked(failure);
@@ -150,8 +154,22 @@ final class MapRun implements AutoCloseable {
         long now = System.nanoTime();
         if (now - reportedAtNanos >= ProgressReporter.PERIOD_NANOS) {
             reportedAtNanos = now;
+            publishCounts();
             progress.report(done, source.total());
         }
+    }
+
+    private void publishCounts() {
+        long total = source.total();
+        int size = plan.batchSize() > 0 ? plan.batchSize() : sizer.next(-1, window.size());
+        counters.update(new ElementCounters.Counts(
+                Math.max(total, source.readCount()),
+                total >= 0,
+                done - failedCount,
+                failedCount,
+                0,
+                0,
+                Math.max(0, source.remaining()) / size));
     }
 
     private void await() {
@@ -311,6 +329,7 @@ final class MapRun implements AutoCloseable {
         ElementSlice slice = batch.slice();
         long ranNanos = Math.min(reply.ranNanos(), batch.roundTripNanos());
         totalRanNanos += ranNanos;
+        progress.onBatch(done, batch.finishedNanos() - ranNanos, batch.finishedNanos());
         long growingBytes = batch.isCombined() ? sizer.growingPartOf(batch.resultBytes()) : batch.resultBytes();
         resultBytesEach = growingBytes / reply.count();
         sizer.onFinished(reply.count(), ranNanos, growingBytes, batch.submittedNanos(), System.nanoTime());
@@ -383,6 +402,8 @@ final class MapRun implements AutoCloseable {
 
     private void finish(Part part, long bytes) {
         done += part.count();
+        failedCount += part.failure() == null ? 0 : 1;
+        publishCounts();
         Throwable failure = part.failure();
         if (failure != null && plan.delivery() == Delivery.STREAM) {
             failedIndex = Math.min(failedIndex, part.index());
@@ -395,6 +416,7 @@ final class MapRun implements AutoCloseable {
     /** Cancels the unfinished batches, ends the progress bar and closes the source. */
     @Override
     public void close() {
+        counters.end();
         running.cancel();
         progress.close();
         reader.close();

@@ -6,7 +6,8 @@ import java.util.OptionalLong;
 import org.gridspace.annotation.PublicApi;
 
 /**
- * The progress of a {@link Mapping}, counted in elements, or of a job, counted in tasks. Immutable.
+ * The progress of a {@link Mapping}, counted in elements, or of a job, counted in its tasks and the elements of its
+ * mappings. Immutable.
  *
  * @param done the number that have finished in any way
  * @param total the number of all elements or tasks, or empty while it is unknown

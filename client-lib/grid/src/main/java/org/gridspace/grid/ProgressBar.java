@@ -1,13 +1,12 @@
 package org.gridspace.grid;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntSupplier;
 import org.gridspace.annotation.Internal;
+import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class ProgressBar {
     private static final int WIDTH = 10;
+    private static final int MIN_LABEL = 16;
     private static final Duration REDRAW = Duration.ofMillis(100);
     private static final Duration REPRINT = Duration.ofSeconds(10);
     private static final String PREFIXES = "kMGTPE";
@@ -24,27 +24,27 @@ public final class ProgressBar {
     private final StatusLine out;
     private final boolean terminal;
     private final String label;
+    private final IntSupplier columns;
     private @Nullable Progress latest; // guarded by this, as are the fields below
     private @Nullable Progress shown;
+    private @Nullable Duration shownAt;
+    private boolean isClosed;
 
     /** Creates a bar named {@code label}. {@code terminal} specifies whether the line can be redrawn. */
     public ProgressBar(StatusLine out, boolean terminal, String label) {
+        this(out, terminal, label, terminal ? Terminal::columns : () -> Integer.MAX_VALUE);
+    }
+
+    ProgressBar(StatusLine out, boolean terminal, String label, IntSupplier columns) {
+        this.columns = columns;
         this.out = out;
         this.terminal = terminal;
-        this.label = label;
+        this.label = DeathCertificate.cleaned(label, DeathCertificate.MAX_LINE);
     }
 
     /** Returns whether standard error, which receives progress output, is a terminal. */
     public static boolean isTerminal() {
-        try {
-            if ("dumb".equals(System.getenv("TERM"))) {
-                return false;
-            }
-            String target = Files.readSymbolicLink(Path.of("/proc/self/fd/2")).toString();
-            return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
-        } catch (IOException | UnsupportedOperationException | SecurityException e) {
-            return System.console() != null;
-        }
+        return Terminal.isOn(2);
     }
 
     /** Shows the progress, unless the last output is recent enough. */
@@ -53,13 +53,28 @@ public final class ProgressBar {
             return;
         }
         latest = progress;
-        Duration since = shown == null ? progress.elapsed() : progress.elapsed().minus(shown.elapsed());
-        boolean isDue = terminal
-                ? shown == null || since.compareTo(REDRAW) >= 0
-                : isNew(progress) && since.compareTo(REPRINT) >= 0;
-        if (isDue) {
+        if (isDue(progress.elapsed()) && (terminal || shown == null || isNew(progress))) {
             show(progress);
         }
+    }
+
+    /** Shows an upload in place of the progress; see {@link UploadMonitor.Listener}. */
+    synchronized void updateUpload(String name, long sentBytes, long totalBytes, Duration elapsed) {
+        if (isDue(elapsed) && !isClosed) {
+            String amount =
+                    totalBytes > 0 ? Math.min(100, 100 * sentBytes / totalBytes) + " %" : (sentBytes >> 20) + " MiB";
+            show(
+                    fit(
+                            label + ": sending " + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE) + ",",
+                            new ArrayList<>(List.of(amount))),
+                    elapsed);
+        }
+    }
+
+    private boolean isDue(Duration elapsed) {
+        return shownAt == null
+                ? terminal || elapsed.compareTo(REPRINT) >= 0
+                : elapsed.minus(shownAt).compareTo(terminal ? REDRAW : REPRINT) >= 0;
     }
 
     /** Shows the last progress, and ends the bar's line so that subsequent output starts on a new one. */
@@ -67,8 +82,9 @@ public final class ProgressBar {
         if (latest != null && isNew(latest)) {
             show(latest);
         }
+        isClosed = true;
         if (terminal) {
-            out.keep();
+            out.keep(this);
         }
     }
 
@@ -80,10 +96,15 @@ public final class ProgressBar {
 
     private void show(Progress progress) {
         shown = progress;
+        show(line(progress), progress.elapsed());
+    }
+
+    private void show(String line, Duration elapsed) {
+        shownAt = elapsed;
         if (terminal) {
-            out.show(line(progress));
+            out.show(this, line);
         } else {
-            out.print(line(progress) + System.lineSeparator());
+            out.print(line + System.lineSeparator());
         }
     }
 
@@ -112,7 +133,19 @@ public final class ProgressBar {
         if (progress.workers() > 0) {
             parts.add(progress.workers() + (progress.workers() == 1 ? " worker" : " workers"));
         }
-        return label + " " + String.join("  ", parts);
+        return fit(label, parts);
+    }
+
+    /** Makes a line fit by leaving out the workers and the rate, and then by shortening the heading. */
+    private String fit(String heading, List<String> parts) {
+        int width = columns.getAsInt() - 1; // some terminals wrap after writing to the last column
+        for (String dispensable : List.of("worker", "/")) {
+            if (Terminal.widthOf(heading + " " + String.join("  ", parts)) > width) {
+                parts.removeIf(part -> part.contains(dispensable));
+            }
+        }
+        String figures = " " + String.join("  ", parts);
+        return Terminal.cut(Terminal.cut(heading, Math.max(MIN_LABEL, width - figures.length())) + figures, width);
     }
 
     private static String count(long count) {

@@ -36,6 +36,16 @@ public final class ProgressMeter {
         }
     }
 
+    /** Leaves the time before the given count out of the rate. */
+    synchronized void measureRateFrom(long done, long nanos) {
+        samples.clear();
+        samples.add(new Sample(done, nanos));
+    }
+
+    Duration elapsed(long nowNanos) {
+        return Duration.ofNanos(nowNanos - startNanos);
+    }
+
     /**
      * Returns the progress at the given time.
      *
@@ -53,7 +63,7 @@ public final class ProgressMeter {
         return new Progress(
                 done,
                 total < 0 ? OptionalLong.empty() : OptionalLong.of(total),
-                Duration.ofNanos(nowNanos - startNanos),
+                elapsed(nowNanos),
                 perSecond,
                 workers.size());
     }

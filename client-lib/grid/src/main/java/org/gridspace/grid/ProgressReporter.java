@@ -7,19 +7,55 @@ import org.jspecify.annotations.Nullable;
  * Passes the progress of a job or a {@code map} call to its progress bar and its listeners, one report at a time.
  * Thread-safe.
  */
-final class ProgressReporter {
+final class ProgressReporter implements UploadMonitor.Listener {
     /** The time between two reports. */
     static final long PERIOD_NANOS = 100_000_000;
 
     private final ProgressOptions options;
     private final ProgressMeter meter = new ProgressMeter(System.nanoTime());
     private final @Nullable ProgressBar bar;
-    private boolean isClosed; // guarded by this
+    private final UploadMonitor uploads;
+    private boolean isClosed; // guarded by this, as are the next fields
+    private @Nullable Long firstResultNanos;
+    private boolean isPastTransfers;
 
-    ProgressReporter(ProgressOptions options, StatusLine line) {
+    ProgressReporter(ProgressOptions options, StatusLine line, UploadMonitor uploads) {
+        this.uploads = uploads;
         this.options = options;
         String label = options.label();
-        this.bar = label == null ? null : new ProgressBar(line, ProgressBar.isTerminal(), label);
+        boolean isTerminal = label != null && ProgressBar.isTerminal();
+        this.bar = label == null ? null : new ProgressBar(isTerminal ? Terminal.statusLine() : line, isTerminal, label);
+        if (bar != null) {
+            uploads.listeners().add(this);
+        }
+    }
+
+    @Override
+    public void onUpload(String name, long sentBytes, long totalBytes) {
+        if (bar != null) {
+            bar.updateUpload(name, sentBytes, totalBytes, meter.elapsed(System.nanoTime()));
+        }
+    }
+
+    /** See {@link ProgressMeter#measureRateFrom}. */
+    synchronized void measureRateFrom(long done, long nanos) {
+        isPastTransfers = true;
+        meter.measureRateFrom(done, nanos);
+    }
+
+    /**
+     * Records a finished batch. The first batches of a job with large data have waited for its transfer, so the rate is
+     * unknown until a batch has finished that started after them.
+     *
+     * @param done the number of finished elements without those of the batch
+     */
+    synchronized void onBatch(long done, long startNanos, long endNanos) {
+        if (firstResultNanos == null) {
+            firstResultNanos = endNanos;
+            isPastTransfers = !uploads.hasSeenLarge();
+        } else if (!isPastTransfers && startNanos - firstResultNanos > -PERIOD_NANOS) {
+            measureRateFrom(done, startNanos);
+        }
     }
 
     /** Records that the named worker has returned a result. */
@@ -37,6 +73,9 @@ final class ProgressReporter {
             return;
         }
         Progress progress = meter.measure(done, total, System.nanoTime());
+        if (firstResultNanos != null && !isPastTransfers && done != total) {
+            progress = new Progress(done, progress.total(), progress.elapsed(), 0, progress.workers());
+        }
         if (bar != null) {
             bar.update(progress);
         }
@@ -51,5 +90,6 @@ final class ProgressReporter {
             bar.close();
         }
         isClosed = true;
+        uploads.listeners().remove(this);
     }
 }

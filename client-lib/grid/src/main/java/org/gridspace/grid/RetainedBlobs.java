@@ -57,6 +57,7 @@ final class RetainedBlobs implements AutoCloseable {
     private final ScheduledExecutorService timer;
     private final @Nullable Consumer<Throwable> onOutage;
     private final BlobSpool spool = new BlobSpool(Path.of(System.getProperty("java.io.tmpdir")));
+    private final UploadMonitor monitor = new UploadMonitor();
     private final AtomicLong copiedFileBytes = new AtomicLong();
     private final ThreadPoolExecutor background = new ThreadPoolExecutor(
             1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named("gridspace-inputs"));
@@ -114,6 +115,10 @@ final class RetainedBlobs implements AutoCloseable {
         return new Hosts(client.address().spaceId(), pieces);
     }
 
+    UploadMonitor monitor() {
+        return monitor;
+    }
+
     /** Returns the current hosts, or null during an outage. */
     @Nullable
     Hosts hosts() {
@@ -133,12 +138,12 @@ final class RetainedBlobs implements AutoCloseable {
         try {
             ContentWriter source = copy == null ? content : copy;
             Hosts to = hosts();
-            BlobReference uploaded = to == null ? null : tryUpload(source, to);
+            BlobReference uploaded = to == null ? null : tryUpload(monitor.watch(what, source), to);
             BlobReference reference = uploaded == null ? write(source, Pieces.referenceOnly()) : uploaded;
             long startNanos = System.nanoTime();
             while (uploaded == null && copy == null && files == null) {
                 to = awaitHosts(startNanos);
-                uploaded = tryUpload(source, to);
+                uploaded = tryUpload(monitor.watch(what, source), to);
                 reference = uploaded == null ? reference : uploaded;
             }
             blob = retain(new Blob(reference, what, files), copy, uploaded == null ? null : to, 1);

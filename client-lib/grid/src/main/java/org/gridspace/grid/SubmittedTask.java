@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.code.CodeJar;
 import org.gridspace.task.heap.ReferencedSharedObjects;
+import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /** The master's record of one task from submission until it finishes. Thread-safe. */
 final class SubmittedTask {
     private final int number;
+    private final boolean isBatch;
     private final TaskFuture<?> future;
 
     private final List<Runnable> atEnd = new ArrayList<>(2); // guarded by this, as is the next field
@@ -20,6 +22,12 @@ final class SubmittedTask {
     SubmittedTask(int number, TaskFuture<?> future) {
         this.number = number;
         this.future = future;
+        this.isBatch = future.body() instanceof MapBatch;
+    }
+
+    /** Returns whether the task is a batch of a mapping. */
+    boolean isBatch() {
+        return isBatch;
     }
 
     int number() {

@@ -23,8 +23,9 @@ final class TaskCounters {
      * @param returned the number of tasks that returned normally
      * @param failed the number of tasks that failed
      * @param cancelled the number of tasks that were cancelled or withdrawn
+     * @param elements null if the job has had no mapping
      */
-    record Counts(int submitted, int returned, int failed, int cancelled) {
+    record Counts(int submitted, int returned, int failed, int cancelled, ElementCounters.@Nullable Counts elements) {
         int unfinished() {
             return Math.max(0, submitted - returned - failed - cancelled);
         }
@@ -47,9 +48,9 @@ final class TaskCounters {
     }
 
     /** Returns the current counts, given the number of unfinished tasks. */
-    Counts counts(int unfinished) {
+    Counts counts(int unfinished, ElementCounters.@Nullable Counts elements) {
         int others = failed.get() + cancelled.get();
         int all = submitted.get();
-        return new Counts(all, Math.max(0, all - unfinished - others), failed.get(), cancelled.get());
+        return new Counts(all, Math.max(0, all - unfinished - others), failed.get(), cancelled.get(), elements);
     }
 }

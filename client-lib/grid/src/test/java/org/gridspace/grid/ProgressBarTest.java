@@ -2,7 +2,13 @@ package org.gridspace.grid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProgressBarTest {
@@ -95,7 +101,7 @@ class ProgressBarTest {
 
     @Test
     void print_whileABarIsShown_clearsAndRedrawsIt() {
-        line.show("bar");
+        line.show(this, "bar");
 
         line.print("output\n");
 
@@ -110,5 +116,95 @@ class ProgressBarTest {
         }
 
         assertThat(meter.measure(9_400, 10_000, 41 * SECOND).timeLeft()).contains(Duration.ofSeconds(60));
+    }
+
+    /** Returns the lines that a terminal shows for the text. */
+    private List<String> screen() {
+        List<StringBuilder> rows = new ArrayList<>(List.of(new StringBuilder()));
+        int row = 0;
+        int column = 0;
+        for (char each : text.toString().replace("\u001b[A", "^").toCharArray()) {
+            if (each == '^') {
+                row--;
+            } else if (each == '\r' || each == '\n') {
+                column = 0;
+                row += each == '\n' ? 1 : 0;
+                rows.add(new StringBuilder());
+            } else {
+                rows.get(row).replace(column, column + 1, String.valueOf(each));
+                column++;
+            }
+        }
+        return rows.stream()
+                .map(each -> each.toString().strip())
+                .filter(each -> !each.isEmpty())
+                .toList();
+    }
+
+    @Test
+    void above_programPrintsWhileTwoBarsRun_keepsEveryLineReadable() {
+        var program = new PrintStream(
+                line.above(new OutputStream() {
+                    @Override
+                    public void write(int b) {
+                        text.append((char) b);
+                    }
+                }),
+                true,
+                StandardCharsets.UTF_8);
+
+        line.show("a", "first bar, at the start");
+        line.show("b", "second bar");
+        program.print("saved");
+        line.show("a", "first bar");
+        program.println(" 1");
+        assertThat(screen()).containsExactly("saved 1", "first bar", "second bar");
+
+        line.keep("b");
+        program.println("saved 2");
+        line.keep("a");
+        program.println("end");
+        assertThat(screen()).containsExactly("saved 1", "second bar", "saved 2", "first bar", "end");
+    }
+
+    @Test
+    void update_longLabelOnANarrowTerminal_fitsAndKeepsTheTimeLeft() {
+        new ProgressBar(line, true, "Resizing holiday pictures 2026", () -> 60).update(meter.measure(50, 100, SECOND));
+
+        assertThat(screen())
+                .singleElement()
+                .asString()
+                .hasSizeLessThan(60)
+                .startsWith("Resizing")
+                .endsWith("1 s left");
+    }
+
+    @Test
+    void updateUpload_onAPipe_printsEveryTenSeconds() {
+        var bar = new ProgressBar(line, false, "thumbnails");
+
+        for (int second = 0; second < 25; second++) {
+            bar.updateUpload("input photos", second, 25, Duration.ofSeconds(second));
+        }
+
+        assertThat(screen())
+                .containsExactly("thumbnails: sending input photos, 40 %", "thumbnails: sending input photos, 80 %");
+    }
+
+    @Test
+    void report_afterALargeUpload_leavesTheTransferOutOfTheRate() throws IOException {
+        List<Progress> reports = new ArrayList<>();
+        var uploads = new UploadMonitor();
+        var reporter = new ProgressReporter(ProgressOptions.NONE.withListener(reports::add), line, uploads);
+        uploads.watch("input", out -> out.write(new byte[9 << 20])).to(OutputStream.nullOutputStream());
+        long now = System.nanoTime();
+
+        reporter.onBatch(0, now - 90_000 * SECOND, now - 1_000 * SECOND);
+        reporter.report(1, 3);
+        reporter.onBatch(1, now - 1_000 * SECOND, now);
+        reporter.report(2, 3);
+
+        assertThat(reports.get(0).timeLeft()).isEmpty();
+        assertThat(reports.get(1).timeLeft().orElseThrow().toSeconds()).isBetween(999L, 1_200L);
     }
 }

@@ -22,6 +22,7 @@ import org.gridspace.client.TypeCount;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.grid.Grid;
 import org.gridspace.job.ChunkHolderEntry;
+import org.gridspace.job.ElementCountEntry;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.StatusEntry;
@@ -163,6 +164,7 @@ final class TestGrid implements AutoCloseable {
                 StatusEntry.class.getName(),
                 LogEntry.class.getName(),
                 JobDetailsEntry.class.getName(),
+                ElementCountEntry.class.getName(),
                 TimingEntry.class.getName());
         try {
             return client().census().get(PATIENCE.toSeconds(), TimeUnit.SECONDS).stream()

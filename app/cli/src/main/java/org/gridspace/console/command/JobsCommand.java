@@ -1,7 +1,9 @@
 package org.gridspace.console.command;
 
 import java.io.PrintWriter;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
@@ -11,6 +13,7 @@ import org.gridspace.viewer.model.JobSummary;
 import org.gridspace.viewer.model.JobVerdict;
 import org.gridspace.viewer.model.TimelineAdvisor;
 import org.gridspace.viewer.timeline.JobTimelines;
+import org.gridspace.viewer.timeline.WorkCounts;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -99,18 +102,24 @@ public final class JobsCommand extends BaseCommand {
             out.flush();
             return;
         }
-        var table = new Table("JOB", "NAME", "SPACE", "STATE", "DONE", "RUNNING", "WAITING", "FAILED", "FROM");
+        boolean hasElements = shown.stream().anyMatch(job -> job.elements() != null);
+        UnaryOperator<String[]> columns = cells -> hasElements ? cells : Arrays.copyOf(cells, cells.length - 1);
+        var table = new Table(columns.apply(new String[] {
+            "JOB", "NAME", "SPACE", "STATE", "DONE", "RUNNING", "WAITING", "FAILED", "FROM", "PROGRESS"
+        }));
         for (JobSummary job : shown) {
-            table.add(
-                    jobs.shortId(job),
-                    job.name(),
-                    job.space(),
-                    state(job),
-                    figure(job.returned()),
-                    figure(job.running()),
-                    figure(job.waiting()),
-                    figure(job.failed()),
-                    job.client().isEmpty() ? "-" : job.client());
+            table.add(columns.apply(new String[] {
+                jobs.shortId(job),
+                job.name(),
+                job.space(),
+                state(job),
+                figure(job.returned()),
+                figure(job.running()),
+                figure(job.waiting()),
+                figure(job.failed()),
+                job.client().isEmpty() ? "-" : job.client(),
+                progress(job.elements())
+            }));
         }
         table.print(out);
         for (JobSummary job : shown) {
@@ -134,5 +143,13 @@ public final class JobsCommand extends BaseCommand {
 
     private static String figure(int count) {
         return count < 0 ? "-" : QuantityFormat.count(count);
+    }
+
+    private static String progress(@Nullable WorkCounts elements) {
+        if (elements == null) {
+            return "-";
+        }
+        return elements.ofAll(elements.returned())
+                + (elements.failed() == 0 ? "" : ", " + QuantityFormat.count(elements.failed()) + " failed");
     }
 }

@@ -33,6 +33,7 @@ class JobListingTest {
                 0,
                 0,
                 null,
+                null,
                 "",
                 -1,
                 -1,

@@ -6,6 +6,7 @@ import org.gridspace.job.AttestedResultEntry;
 import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.ControlEntry;
+import org.gridspace.job.ElementCountEntry;
 import org.gridspace.job.GrantedTaskEntry;
 import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobDetailsEntry;
@@ -58,6 +59,7 @@ enum EntryKind {
     KEY(JobKeyEntry.class),
     STATUS(StatusEntry.class),
     DETAILS(JobDetailsEntry.class),
+    ELEMENT_COUNTS(ElementCountEntry.class),
     LOG(LogEntry.class),
     TIMING(TimingEntry.class),
     CHUNK_HOLDER(ChunkHolderEntry.class),

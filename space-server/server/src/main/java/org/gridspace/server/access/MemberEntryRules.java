@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import net.jini.core.entry.Entry;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.job.ElementCountEntry;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.QueuedTaskEntry;
@@ -33,10 +34,16 @@ import org.gridspace.wire.Request;
  */
 final class MemberEntryRules implements EntryRules {
     private static final Map<EntryKind, History> HISTORIES = Map.of(
-            EntryKind.STATUS, new History(StatusEntry::ended, StatusEntry.MAX_PER_SPACE),
-            EntryKind.DETAILS, new History(JobDetailsEntry::new, JobDetailsEntry.MAX_PER_SPACE),
-            EntryKind.LOG, new History(LogEntry::new, LogEntry.MAX_PER_SPACE),
-            EntryKind.TIMING, new History(TimingEntry::new, TimingEntry.MAX_PER_SPACE));
+            EntryKind.STATUS,
+            new History(StatusEntry::ended, StatusEntry.MAX_PER_SPACE),
+            EntryKind.DETAILS,
+            new History(JobDetailsEntry::new, JobDetailsEntry.MAX_PER_SPACE),
+            EntryKind.ELEMENT_COUNTS,
+            new History(ElementCountEntry::new, StatusEntry.MAX_PER_SPACE),
+            EntryKind.LOG,
+            new History(LogEntry::new, LogEntry.MAX_PER_SPACE),
+            EntryKind.TIMING,
+            new History(TimingEntry::new, TimingEntry.MAX_PER_SPACE));
 
     private final Caller caller;
     private final WorkerMessageLimiter limiter;

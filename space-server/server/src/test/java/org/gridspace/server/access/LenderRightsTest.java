@@ -69,6 +69,7 @@ class LenderRightsTest extends JobScenario {
             ChunkHolderEntry    |                    |                    |
             CodeEntry           |                    | read               |
             ControlEntry        |                    | read               |
+            ElementCountEntry   |                    |                    |
             GrantedTaskEntry    |                    |                    |
             InputEntry          |                    |                    |
             JobDetailsEntry     |                    |                    |

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import org.gridspace.job.ElementCountEntry;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.TimingEntry;
 import org.gridspace.keys.Role;
@@ -57,6 +58,9 @@ class TimingRightsTest extends JobScenario {
         }
         assertDenied(lender.write(timings(newJob(), Role.LENDER), LEASE));
         assertDenied(lender.write(JobDetailsEntry.template(job), LEASE));
+        var counts = new ElementCountEntry();
+        counts.ofJob = job;
+        assertDenied(lender.write(counts, LEASE));
     }
 
     @Test

@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.gridspace.viewer.model.GridMonitor;
 import org.gridspace.viewer.model.GridOverview;
 import org.gridspace.viewer.model.JobSummary;
 import org.gridspace.viewer.model.SpaceOverview;
 import org.gridspace.viewer.model.WorkerSummary;
+import org.gridspace.viewer.timeline.WorkCounts;
 
 /** Reports a whole grid from the console's cached view of it. Stateless. */
 public final class GridMetrics {
@@ -95,7 +97,13 @@ public final class GridMetrics {
             scrape.set(Metric.JOBS, count(open, job -> stateOf(job).equals(state)), space, state);
         }
         scrape.set(Metric.TASKS, sum(open, JobSummary::running), space, RUNNING);
-        scrape.set(Metric.TASKS, sum(open, JobSummary::waiting), space, WAITING);
+        List<WorkCounts> mapped =
+                open.stream().flatMap(job -> Stream.ofNullable(job.elements())).toList();
+        scrape.set(
+                Metric.TASKS, sum(open, JobSummary::waiting) + sum(mapped, WorkCounts::unsentBatches), space, WAITING);
+        scrape.set(Metric.ELEMENTS, sum(mapped, WorkCounts::unfinished), space, "unfinished");
+        scrape.set(Metric.ELEMENTS, sum(mapped, WorkCounts::returned), space, "returned");
+        scrape.set(Metric.ELEMENTS, sum(mapped, WorkCounts::failed), space, "failed");
     }
 
     private static String stateOf(JobSummary job) {
@@ -110,9 +118,9 @@ public final class GridMetrics {
     }
 
     /** Adds up the known counts. A job's counts are unknown until its master has reported them. */
-    private static long sum(List<JobSummary> jobs, ToIntFunction<JobSummary> tasks) {
+    private static <T> long sum(List<T> jobs, ToLongFunction<T> tasks) {
         return jobs.stream()
-                .mapToLong(job -> Math.max(0, tasks.applyAsInt(job)))
+                .mapToLong(job -> Math.max(0, tasks.applyAsLong(job)))
                 .sum();
     }
 }

@@ -11,6 +11,7 @@ public enum Metric {
     PROBLEMS("Problems that the console shows.", "level"),
     JOBS("Open jobs.", "space", "state"),
     TASKS("Unfinished tasks of open jobs.", "space", "state"),
+    ELEMENTS("Elements of the open jobs that have mappings.", "space", "state"),
     WORKERS("Registered workers.", "state"),
     SLOTS("Slots of the registered workers.", "state"),
 

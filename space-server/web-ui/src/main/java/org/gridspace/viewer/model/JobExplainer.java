@@ -8,6 +8,7 @@ import static org.gridspace.viewer.diagnosis.WaitDiagnosis.WARN;
 
 import java.util.List;
 import org.gridspace.client.session.ClientName;
+import org.gridspace.viewer.timeline.WorkCounts;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the sentence that states what a job is doing and why. Immutable. */
@@ -71,7 +72,7 @@ final class JobExplainer {
         if (status == null) {
             return unreported(job, reason);
         } else if (status.isOver()) {
-            return over(job, status);
+            return over(job, status.work());
         } else if (job.isMasterGone() || !job.isOpen()) {
             return masterGone(job, status);
         } else if (job.isMasterSilent()) {
@@ -123,8 +124,11 @@ final class JobExplainer {
     }
 
     private static JobVerdict running(JobStatus status) {
-        String failures = status.failed() == 0 ? "" : count(status.failed(), "task has", "tasks have") + " failed.";
-        if (status.unfinished() == 0) {
+        WorkCounts work = status.work();
+        String failures = work.failed() == 0
+                ? ""
+                : work.counted(work.failed()) + (work.failed() == 1 ? " has" : " have") + " failed.";
+        if (work.unfinished() == 0 && work.totalKnown()) {
             return new JobVerdict(
                     JobVerdict.RUNNING,
                     OK,
@@ -137,11 +141,8 @@ final class JobExplainer {
     }
 
     private static String progress(JobStatus status) {
-        return ofAll(status.ended(), status) + (status.ended() == 1 ? " has" : " have");
-    }
-
-    private static String ofAll(int some, JobStatus status) {
-        return count(some) + " of " + count(status.submitted(), "task", "tasks");
+        WorkCounts work = status.work();
+        return work.ofAll(work.ended()) + (work.ended() == 1 ? " has" : " have");
     }
 
     private static JobVerdict masterGone(JobFindings job, JobStatus status) {
@@ -171,30 +172,28 @@ final class JobExplainer {
                         : "Start the program again.");
     }
 
-    private static JobVerdict over(JobFindings job, JobStatus status) {
-        String took = "It ran for " + time(job.forMillis()) + ", and " + count(status.returned(), "task", "tasks")
+    private static JobVerdict over(JobFindings job, WorkCounts work) {
+        String took = "It ran for " + time(job.forMillis()) + ", and " + work.counted(work.returned())
                 + " returned a result.";
-        if (status.failed() > 0) {
+        if (work.failed() > 0) {
             return new JobVerdict(
                     JobVerdict.FAILED,
                     BAD,
-                    "The job is over, and " + ofAll(status.failed(), status) + " failed.",
-                    took + (status.cancelled() == 0 ? "" : " " + cancelled(status) + "."),
+                    "The job is over, and " + work.ofAll(work.failed()) + " failed.",
+                    took + (work.cancelled() == 0 ? "" : " " + cancelled(work) + "."),
                     "The program has received the cause of each failure.");
-        } else if (status.cancelled() > 0) {
-            return new JobVerdict(
-                    JobVerdict.CANCELLED, OK, "The job is over, and " + cancelled(status) + ".", took, "");
-        } else if (status.unfinished() > 0) {
-            String says = "The job was ended while " + ofAll(status.unfinished(), status)
-                    + (status.unfinished() == 1 ? " was" : " were") + " unfinished.";
+        } else if (work.cancelled() > 0) {
+            return new JobVerdict(JobVerdict.CANCELLED, OK, "The job is over, and " + cancelled(work) + ".", took, "");
+        } else if (work.unfinished() > 0) {
+            String says = "The job was ended while " + work.ofAll(work.unfinished())
+                    + (work.unfinished() == 1 ? " was" : " were") + " unfinished.";
             return new JobVerdict(JobVerdict.CANCELLED, OK, says, took, "");
         }
-        String says = "The job has finished " + count(status.submitted(), "task", "tasks") + " in "
-                + time(job.forMillis()) + ".";
+        String says = "The job has finished " + work.counted(work.total()) + " in " + time(job.forMillis()) + ".";
         return new JobVerdict(JobVerdict.FINISHED, OK, says, "", "");
     }
 
-    private static String cancelled(JobStatus status) {
-        return ofAll(status.cancelled(), status) + (status.cancelled() == 1 ? " was" : " were") + " cancelled";
+    private static String cancelled(WorkCounts work) {
+        return work.ofAll(work.cancelled()) + (work.cancelled() == 1 ? " was" : " were") + " cancelled";
     }
 }

@@ -21,7 +21,7 @@ final class JobHistory {
 
     private static final int MAX_SAMPLES = 128;
 
-    /** The number of ended tasks at each poll at which it had changed. */
+    /** The number of ended tasks or elements at each poll at which it had changed. */
     private final Deque<Sample> samples = new ArrayDeque<>();
 
     private long seenAt;
@@ -29,7 +29,7 @@ final class JobHistory {
     private long openAt;
     private boolean isMasterGone;
 
-    private record Sample(long atMillis, int ended) {}
+    private record Sample(long atMillis, long ended) {}
 
     /**
      * Records a poll.
@@ -44,9 +44,9 @@ final class JobHistory {
             activeAt = status.writtenMillis(); // a master reports only changes
         }
         Sample last = samples.peekLast();
-        if (last == null || last.ended != status.ended()) {
+        if (last == null || last.ended != status.work().ended()) {
             activeAt = last == null ? activeAt : now;
-            samples.add(new Sample(now, status.ended()));
+            samples.add(new Sample(now, status.work().ended()));
         }
         while (samples.size() > MAX_SAMPLES
                 || samples.size() > 2 && now - samples.getFirst().atMillis > WINDOW_MILLIS) {
@@ -82,13 +82,18 @@ final class JobHistory {
      */
     long leftMillis(JobStatus status, long forMillis) {
         Sample first = samples.getFirst();
-        boolean isRecent = seenAt - first.atMillis >= MIN_WINDOW_MILLIS && status.ended() > first.ended;
-        int ended = isRecent ? status.ended() - first.ended : status.ended();
+        boolean isRecent =
+                seenAt - first.atMillis >= MIN_WINDOW_MILLIS && status.work().ended() > first.ended;
+        long ended =
+                isRecent ? status.work().ended() - first.ended : status.work().ended();
         long millis = isRecent ? seenAt - first.atMillis : forMillis;
-        if (ended == 0 || millis <= 0 || status.unfinished() == 0) {
+        if (ended == 0
+                || millis <= 0
+                || status.work().unfinished() == 0
+                || !status.work().totalKnown()) {
             return -1;
         }
-        long left = (long) ((double) status.unfinished() * millis / ended);
+        long left = (long) ((double) status.work().unfinished() * millis / ended);
         boolean isOverdue = status.writtenMillis() > 0 && seenAt - status.writtenMillis() - REPORT_DELAY_MILLIS > left;
         return isOverdue ? -1 : left; // the remaining tasks are slower than the others
     }

@@ -15,6 +15,7 @@ import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.job.AnnouncementEntry;
+import org.gridspace.job.ElementCountEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.QueuedTaskEntry;
@@ -45,11 +46,13 @@ public final class JobInspector {
 
     private final ClientNameCache clients;
     private final Map<UUID, JobStatus> statuses = new LinkedHashMap<>();
+    private final Map<UUID, RowFields> elementCounts = new HashMap<>();
     private final Map<UUID, JobHistory> histories = new HashMap<>();
     private Map<UUID, JobSpec> specs = Map.of();
     private Set<UUID> neglected = Set.of();
     private @Nullable UUID spaceId;
     private long lastStatusEntry;
+    private long lastCountEntry;
     private long rereadAt;
 
     /** Creates an inspector that has not read anything yet. */
@@ -132,10 +135,18 @@ public final class JobInspector {
         if (rereads) {
             statuses.clear();
             lastStatusEntry = 0;
+            elementCounts.clear();
+            lastCountEntry = 0;
             rereadAt = spaceNow;
         }
+        if (!reports.isEmpty()) { // a master writes its counts just before its status
+            latest(space, ElementCountEntry.class, lastCountEntry).forEach((job, counts) -> {
+                elementCounts.put(job, counts);
+                lastCountEntry = Math.max(lastCountEntry, counts.row().entry());
+            });
+        }
         reports.forEach((job, report) -> {
-            statuses.put(job, JobStatus.of(report));
+            statuses.put(job, JobStatus.of(report, elementCounts.get(job)));
             lastStatusEntry = Math.max(lastStatusEntry, report.row().entry());
         });
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.gridspace.viewer.diagnosis.WaitDiagnosis;
+import org.gridspace.viewer.timeline.WorkCounts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param waiting the number of queued tasks
  * @param failed the number of failed tasks
  * @param cancelled the number of cancelled or withdrawn tasks
+ * @param elements the progress in elements, or null if the job has reported no mapping
  * @param waitsFor one or two sentences that explain why tasks are queued but none is running; otherwise null
  * @param owner the display name of its owner, or empty if unknown
  * @param sinceMillis when its first task was submitted, in milliseconds since the epoch by the master's clock
- * @param leftMillis an estimate of how long the submitted tasks will still take
+ * @param leftMillis an estimate of how long the submitted tasks and started mappings will still take
  * @param slots the number of slots of the workers that can run its tasks at the moment
  * @param verdict the most important statement about the job
  * @param notes further statements, most important first
@@ -45,6 +47,7 @@ public record JobSummary(
         int waiting,
         int failed,
         int cancelled,
+        @Nullable WorkCounts elements,
         @Nullable String waitsFor,
         String owner,
         long sinceMillis,
@@ -127,6 +130,7 @@ public record JobSummary(
                 waiting,
                 failed,
                 cancelled,
+                elements,
                 waitsFor,
                 owner,
                 sinceMillis,

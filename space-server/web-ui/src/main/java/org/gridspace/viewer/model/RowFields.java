@@ -126,7 +126,7 @@ record RowFields(Row row, EntryType type) {
     /** Returns the ID of the job to which the entry belongs. */
     @Nullable
     UUID job() {
-        String text = text("job");
+        String text = text(cell("ofJob").shown() == null ? "job" : "ofJob");
         try {
             return text == null ? null : UUID.fromString(text);
         } catch (IllegalArgumentException e) {

@@ -117,6 +117,7 @@ public final class SpaceJobs {
                 job.waiting(),
                 status == null ? -1 : status.failed(),
                 status == null ? -1 : status.cancelled(),
+                status == null ? null : status.elements(),
                 reason != null && job.waiting() > 0 && job.running() == 0
                         ? reason.verdict().says() + " " + reason.verdict().more()
                         : null,

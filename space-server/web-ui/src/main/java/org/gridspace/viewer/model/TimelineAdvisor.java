@@ -27,7 +27,8 @@ public record TimelineAdvisor(JobTimelines timelines) implements JobAdvisor {
                 job.returned(),
                 job.failed(),
                 job.cancelled(),
-                job.slots());
+                job.slots(),
+                job.elements());
     }
 
     /** Returns a job's verdict and notes in the form that a report needs. */

@@ -130,7 +130,11 @@ final class AdviceRules {
 
     private Optional<Advice> movingData() {
         // A process fetches shared data once, which matters only if it remains large when compared with the whole job.
-        boolean isAdvanced = !job.isOpen() || 2 * totals.returned >= job.submitted();
+        WorkCounts elements = job.elements();
+        boolean isAdvanced = !job.isOpen()
+                || (elements == null
+                        ? 2 * totals.returned >= job.submitted()
+                        : 2 * elements.ended() >= elements.total());
         boolean countsCold = isAdvanced && totals.coldInputMillis >= MIN_FIRST_FETCH_MILLIS;
         double input = totals.inputMillis + (countsCold ? totals.coldInputMillis : 0);
         double moving = input + totals.outputMillis;

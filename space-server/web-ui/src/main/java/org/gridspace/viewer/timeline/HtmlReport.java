@@ -90,6 +90,16 @@ final class HtmlReport {
     }
 
     private void counts(JobFacts job) {
+        WorkCounts work = job.elements();
+        if (work != null) {
+            html.add("<section><h2>Progress in {}</h2>", work.unit());
+            figures(List.of(
+                    Map.entry(work.totalKnown() ? "Total" : "Read so far", count(work.total())),
+                    Map.entry("Returned", count(work.returned())),
+                    Map.entry("Failed", count(work.failed())),
+                    Map.entry("Cancelled", count(work.cancelled()))));
+            end(List.of("The elements of a map call run in batches. Each batch is one of the tasks below."));
+        }
         html.add("<section><h2>Tasks</h2>");
         figures(List.of(
                 Map.entry("Submitted", known(job.submitted(), count(job.submitted()))),

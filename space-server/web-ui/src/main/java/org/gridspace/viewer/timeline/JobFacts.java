@@ -1,6 +1,7 @@
 package org.gridspace.viewer.timeline;
 
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a job, apart from its task timings. The counts are the master's; unknown values are -1. Immutable.
@@ -14,6 +15,7 @@ import java.util.UUID;
  * @param failed the number of failed tasks
  * @param cancelled the number of cancelled or withdrawn tasks
  * @param slots the number of slots of the registered workers that could run the job's tasks
+ * @param elements null if the job has reported no mapping
  */
 public record JobFacts(
         UUID job,
@@ -24,7 +26,8 @@ public record JobFacts(
         int returned,
         int failed,
         int cancelled,
-        int slots) {
+        int slots,
+        @Nullable WorkCounts elements) {
     /** Returns a file name for the job that consists only of letters, digits, hyphens and underscores. */
     public String fileName() {
         String plain = name.replaceAll("[^A-Za-z0-9_]+", "-").replaceAll("^-|-$", "");

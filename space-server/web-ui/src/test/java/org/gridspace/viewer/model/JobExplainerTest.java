@@ -14,6 +14,7 @@ import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.viewer.diagnosis.WaitDiagnosis;
+import org.gridspace.viewer.timeline.WorkCounts;
 import org.junit.jupiter.api.Test;
 
 /** Tests which statement a job gets, for made-up findings about one worker process with two slots. */
@@ -50,7 +51,7 @@ class JobExplainerTest {
         fields.name = name;
         fields.priority = priority;
         var spec = new JobSpec(1, new Owner(owner, owner), fields, true);
-        var status = new JobStatus(name, "Main 4 oak", 1, -1, false, 10, 2, 0, 0, 17, 1);
+        var status = new JobStatus(name, "Main 4 oak", 1, -1, false, 10, 2, 0, 0, 17, 1, null);
         return new JobFindings(
                 UUID.randomUUID(),
                 spec,
@@ -215,7 +216,7 @@ class JobExplainerTest {
     }
 
     private String causeOfEnded(int returned, int failed, int cancelled) {
-        var status = new JobStatus("render", "", 1, 2, true, 10, returned, failed, cancelled, 17, 1);
+        var status = new JobStatus("render", "", 1, 2, true, 10, returned, failed, cancelled, 17, 1, null);
         return verdict(new JobFindings(
                         UUID.randomUUID(), null, status, JobSummary.OVER, 1, 1, -1, 0, false, 0, false, false))
                 .cause();
@@ -227,5 +228,20 @@ class JobExplainerTest {
         assertThat(causeOfEnded(3, 1, 6)).isEqualTo(JobVerdict.FAILED);
         assertThat(causeOfEnded(3, 0, 7)).isEqualTo(JobVerdict.CANCELLED);
         assertThat(causeOfEnded(3, 0, 0)).isEqualTo(JobVerdict.CANCELLED);
+    }
+
+    private JobVerdict verdictOfMapping(int failedBatches, long failed, long cancelled) {
+        var elements =
+                new WorkCounts(WorkCounts.ELEMENTS, 6_000, true, 6_000 - failed - cancelled, failed, cancelled, 0);
+        var status = new JobStatus("map", "", 1, 2, true, 10, 10 - failedBatches, failedBatches, 0, 17, 1, elements);
+        return verdict(
+                new JobFindings(UUID.randomUUID(), null, status, JobSummary.OVER, 1, 1, -1, 0, false, 0, false, false));
+    }
+
+    @Test
+    void endedMapping_isJudgedByItsElementsAndNotByItsBatches() {
+        assertThat(verdictOfMapping(0, 1, 4_000).level()).isEqualTo(WaitDiagnosis.BAD);
+        assertThat(verdictOfMapping(0, 1, 4_000).says()).contains("1 of 6,000 elements failed");
+        assertThat(verdictOfMapping(2, 0, 0).cause()).isEqualTo(JobVerdict.FINISHED);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gridspace.insight.Answer;
+import org.gridspace.viewer.timeline.WorkCounts;
 import org.junit.jupiter.api.Test;
 
 class JobHistoryTest {
@@ -13,7 +14,7 @@ class JobHistoryTest {
     private long now = 1_000_000;
 
     private static JobStatus status(int returned) {
-        return new JobStatus("bills", MASTER, 1, -1, false, 10_000, returned, 0, 0, 17, 0);
+        return new JobStatus("bills", MASTER, 1, -1, false, 10_000, returned, 0, 0, 17, 0, null);
     }
 
     private static Answer.Client session(long number, String name, boolean isConnected) {
@@ -45,7 +46,7 @@ class JobHistoryTest {
 
     @Test
     void leftMillis_thatHasPassedWithoutProgress_isUnknown() {
-        var status = new JobStatus("bills", MASTER, 1, -1, false, 400, 397, 0, 0, 17, now - 20_000);
+        var status = new JobStatus("bills", MASTER, 1, -1, false, 400, 397, 0, 0, 17, now - 20_000, null);
         history.record(now, status, true, true, SpaceSessions.Presence.CONNECTED);
         assertThat(history.leftMillis(status, 30_000)).isEqualTo(-1);
     }
@@ -59,5 +60,16 @@ class JobHistoryTest {
             history.record(now, status(returned), true, true, SpaceSessions.Presence.CONNECTED);
         }
         assertThat(history.leftMillis(status(returned), 200_000)).isEqualTo((10_000 - returned) * 100L);
+    }
+
+    @Test
+    void leftMillis_ofAMapping_countsItsElements() {
+        for (boolean isKnown : List.of(true, false)) {
+            var elements = new WorkCounts(WorkCounts.ELEMENTS, 77_000, isKnown, 7_000, 0, 0, 0);
+            var status = new JobStatus("map", MASTER, 1, -1, false, 445, 426, 0, 0, 17, now, elements);
+            history.record(now, status, true, true, SpaceSessions.Presence.CONNECTED);
+
+            assertThat(history.leftMillis(status, 60_000)).isEqualTo(isKnown ? 600_000 : -1);
+        }
     }
 }

@@ -190,7 +190,7 @@ final class SimulatedJob {
     }
 
     JobFacts facts() {
-        return new JobFacts(id, name, isOpen, endMillis(), tasks + queued, returned, failed, 0, slots);
+        return new JobFacts(id, name, isOpen, endMillis(), tasks + queued, returned, failed, 0, slots, null);
     }
 
     JobDetails details() {
