@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -17,6 +18,7 @@ import java.util.concurrent.Executors;
 import javax.imageio.ImageIO;
 import org.gridspace.examples.drift.DriftRecordings;
 import org.gridspace.examples.film.Film;
+import org.gridspace.examples.kmeans.KMeans;
 import org.gridspace.examples.raytracer.RayTracer;
 import org.gridspace.examples.raytracer.RenderOptions;
 import org.gridspace.examples.raytracer.SceneSource;
@@ -66,6 +68,31 @@ class OnGridIT {
 
         assertThat(printed).isEqualTo("primes<=100000000: 5761455" + System.lineSeparator());
         assertThat(steps).isSorted().startsWith(0L).endsWith(96L);
+    }
+
+    @Test
+    void kmeans_onGrid_printsTheCentersOfTheSequentialVersion() throws Exception {
+        String printed = run(
+                "kmeans",
+                ProgressListener.none(),
+                "--rounds=5",
+                "--points=500",
+                "--clusters=6",
+                "--dimensions=3",
+                "--seed=7");
+
+        long[][] centers = KMeans.sequentially(KMeans.randomPoints(500, 3, 7), 6, 5);
+        assertThat(printed.lines())
+                .isEqualTo(Arrays.stream(centers)
+                        .map(center -> "center " + Arrays.toString(center))
+                        .toList());
+    }
+
+    @Test
+    void kmeans_moreClustersThanPoints_isRefused() {
+        assertThatThrownBy(() -> run("kmeans", ProgressListener.none(), "--points=3", "--clusters=5"))
+                .isInstanceOf(ExampleArgumentException.class)
+                .hasMessageContainingAll("--points 3", "--clusters 5");
     }
 
     @Test

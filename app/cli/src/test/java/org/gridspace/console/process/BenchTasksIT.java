@@ -26,6 +26,7 @@ class BenchTasksIT {
                         "1ms",
                         "10ms",
                         "map",
+                        "map-loop",
                         "chain",
                         "broadcast",
                         "results",
@@ -73,7 +74,7 @@ class BenchTasksIT {
     }
 
     private static void assertProcessorTime(String row, String report, JsonNode metrics) {
-        String figure = row.equals("map") ? "processor µs/element" : "processor µs/task";
+        String figure = row.startsWith("map") ? "processor µs/element" : "processor µs/task";
         assertThat(report).containsPattern("(?m)^" + row + ", " + figure + " +[0-9]");
         assertThat(metrics)
                 .filteredOn(metric -> metric.get("work").asText().equals(row)

@@ -61,14 +61,15 @@ final class LargeDataGrid implements AutoCloseable {
         return launched;
     }
 
-    void startSource(List<String> machine) throws IOException {
+    Launched startSource(List<String> machine) throws IOException {
         String place = tracker.replace(":", " --tracker-port ");
-        start(
-                        SOURCE,
-                        machine,
-                        null,
-                        "node --work false --space large --host " + place + " --groups " + folder.getFileName())
-                .awaitReady();
+        Launched source = start(
+                SOURCE,
+                machine,
+                null,
+                "node --work false --space large --host " + place + " --groups " + folder.getFileName());
+        source.awaitReady();
+        return source;
     }
 
     /** Starts a worker without waiting for it. */
@@ -79,18 +80,22 @@ final class LargeDataGrid implements AutoCloseable {
 
     /** Starts a job with data that no earlier job had. */
     Job startJob(List<String> machine, Kind kind) throws IOException {
-        String arguments = "jini://" + tracker + "/large " + kind + " " + mebibytes + " " + ++jobs;
-        return new Job(start(SOURCE, machine, LargeDataProgram.class, arguments));
+        return startJob(machine, LargeDataProgram.class, kind + " " + mebibytes + " " + ++jobs);
     }
 
-    /** A running {@link LargeDataProgram}. */
+    /** Starts a program with the URI of the space, followed by the given arguments. */
+    Job startJob(List<String> machine, Class<?> main, String arguments) throws IOException {
+        return new Job(start(SOURCE, machine, main, "jini://" + tracker + "/large " + arguments));
+    }
+
+    /** A running program that reads a line before each step. */
     record Job(Launched program) {
         void begin(String step) throws IOException {
             program.process().getOutputStream().write((step + "\n").getBytes(UTF_8));
             program.process().getOutputStream().flush();
         }
 
-        /** Waits for the end of a step, and returns its milliseconds. */
+        /** Waits for the end of a step, and returns the number that the program has printed for it. */
         long await(String step) {
             program.awaitOut(step + " ");
             return program.out().stream()

@@ -194,8 +194,9 @@ final class ContestantRun {
     }
 
     private void recordCpuTime(TaskRow row, WorkloadRun workload) {
-        MeasuredQuantity quantity =
-                row == TaskRow.MAP ? MeasuredQuantity.PROCESSOR_PER_ELEMENT : MeasuredQuantity.PROCESSOR_PER_TASK;
+        MeasuredQuantity quantity = row == TaskRow.MAP || row == TaskRow.MAP_LOOP
+                ? MeasuredQuantity.PROCESSOR_PER_ELEMENT
+                : MeasuredQuantity.PROCESSOR_PER_TASK;
         results.add(row.text(), name, Map.of(quantity, workload.cpuMicrosPerTask()));
     }
 

@@ -9,6 +9,7 @@ import static org.gridspace.benchmarks.order.MeasuredQuantity.P99;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.SECONDS;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.STEADINESS;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.TASKS;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.TIMES_FIXED_BATCHES;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,6 +47,13 @@ public enum TaskRow {
             100_000_000,
             OF_PARALLEL_STREAM,
             SECONDS),
+    /** Repeats a short mapping, alternately with automatic batches and with four batches of equal size. */
+    MAP_LOOP(
+            "map-loop",
+            "a loop of map over 10,000 trivial elements, compared with batch(2500)",
+            10_000,
+            TIMES_FIXED_BATCHES,
+            P50),
     /** Passes each result to the next task through the program. */
     CHAIN("chain", "a chain of 200 tasks that pass on 1 MB", 200, SECONDS),
     /** Distributes a large value explicitly. */
@@ -120,7 +128,7 @@ public enum TaskRow {
         return switch (this) {
             case START -> system != PeerName.LOCAL; // the column of Gridspace shows Grid.local
             case NEW_PROGRAM -> system != PeerName.LOCAL && system != PeerName.THREADS;
-            case MAP, STRAGGLER -> system == PeerName.GRIDSPACE || system == PeerName.LOCAL;
+            case MAP, MAP_LOOP, STRAGGLER -> system == PeerName.GRIDSPACE || system == PeerName.LOCAL;
             case STREAM, DELAY -> system == PeerName.GRIDSPACE;
             case FIRST_TASKS, TRIVIAL, ROUND_TRIP, ONE_MILLI, TEN_MILLIS, CHAIN, BROADCAST, RESULTS, CAPTURED -> true;
         };
@@ -141,6 +149,7 @@ public enum TaskRow {
                         PerformanceTarget.times(metric, 5, PeerName.HAZELCAST));
             case ROUND_TRIP -> List.of();
             case ONE_MILLI, MAP -> List.of(PerformanceTarget.atLeast(metric, 85));
+            case MAP_LOOP -> List.of(PerformanceTarget.atMost(metric, 1.5));
             case TEN_MILLIS -> List.of(PerformanceTarget.atLeast(metric, 95));
             case CHAIN, BROADCAST, RESULTS, CAPTURED ->
                 List.of(PerformanceTarget.timesBestOf(

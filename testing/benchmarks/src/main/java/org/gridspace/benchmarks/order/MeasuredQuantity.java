@@ -14,6 +14,8 @@ public enum MeasuredQuantity {
     OF_THREAD_POOL("% of a thread pool", true),
     /** The speed as a percentage of that of a parallel stream. */
     OF_PARALLEL_STREAM("% of a parallel stream", true),
+    /** The elapsed time as a multiple of that with a hand-picked batch size. */
+    TIMES_FIXED_BATCHES("× the time of fixed batches", false),
     /** The percentage of the elapsed time that the workers spent in tasks. */
     BUSY("% busy", true),
     /** The rate of the slowest part of a run, as a percentage of the median rate. */

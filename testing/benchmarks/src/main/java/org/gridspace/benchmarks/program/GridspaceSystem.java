@@ -44,6 +44,15 @@ public final class GridspaceSystem implements TaskSystem {
     }
 
     @Override
+    public long sumSquares(int count, int batchSize) {
+        Stream<Long> numbers = LongStream.range(0, count).boxed();
+        // Two lambdas, so that the automatic size learns nothing from the fixed batches.
+        return batchSize == 0
+                ? pool.map(numbers, n -> n * n).reduce(0L, Long::sum)
+                : pool.map(numbers, n -> n * n).batch(batchSize).reduce(0L, Long::sum);
+    }
+
+    @Override
     public void streamSquares(int count, LongConsumer results) {
         Stream<GridCallable<Long>> tasks = LongStream.range(0, count).mapToObj(n -> () -> n * n);
         try (Stream<GridFuture<Long>> done = pool.submitAll(tasks)) {

@@ -28,6 +28,11 @@ public interface TaskSystem extends AutoCloseable {
         throw new UnsupportedOperationException("this system cannot map");
     }
 
+    /** Maps the numbers below {@code count} to their squares and adds them up. A batch size of 0 means automatic. */
+    default long sumSquares(int count, int batchSize) {
+        throw new UnsupportedOperationException("this system cannot map");
+    }
+
     /** Squares each number below {@code count} in a task of its own, and delivers the results in any order. */
     default void streamSquares(int count, LongConsumer results) {
         throw new UnsupportedOperationException("this system cannot submit a stream of tasks");

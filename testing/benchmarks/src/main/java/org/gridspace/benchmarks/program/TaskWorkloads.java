@@ -33,6 +33,7 @@ public final class TaskWorkloads {
     private static final double BURST_SECONDS = 10;
     private static final double ROUND_TRIP_SECONDS = 5;
     private static final int WARM_UP_ROUNDS = 3;
+    private static final int LOOP_ROUNDS = 200;
     private static final long STRAGGLER_NANOS_PER_TASK = 1_000_000;
     private static final int WARM_UP_SHARE = 20;
     private static final int RESULT_LENGTH = 1_000_000;
@@ -78,6 +79,7 @@ public final class TaskWorkloads {
             case "10ms" -> compute(count, 10 * iterationsPerMilli());
             case "straggler" -> straggler(count);
             case "map" -> map(count);
+            case "map-loop" -> mapLoop(count);
             case "captured" -> largeInput(count, false);
             case "broadcast" -> largeInput(count, true);
             case "results" -> largeResults(count);
@@ -218,6 +220,34 @@ public final class TaskWorkloads {
             throw new IllegalStateException("WRONG RESULT of the reduction");
         }
         return seconds;
+    }
+
+    /** Replies with the median time of a round with automatic batches: relative to fixed ones, and in microseconds. */
+    private void mapLoop(int count) throws InterruptedException {
+        timeMapLoop(count);
+        parts.start();
+        double[] values = timeMapLoop(count);
+        parts.end(2L * LOOP_ROUNDS * count);
+        reply(values);
+    }
+
+    private double[] timeMapLoop(int count) {
+        double[] automatic = new double[LOOP_ROUNDS];
+        double[] fixed = new double[LOOP_ROUNDS];
+        for (int round = 0; round < LOOP_ROUNDS; round++) {
+            automatic[round] = timeSquares(count, 0);
+            fixed[round] = timeSquares(count, count / (2 * WORKERS));
+        }
+        Arrays.sort(automatic);
+        Arrays.sort(fixed);
+        int middle = LOOP_ROUNDS / 2;
+        return new double[] {automatic[middle] / fixed[middle], 1e6 * automatic[middle]};
+    }
+
+    private double timeSquares(int count, int batchSize) {
+        long start = System.nanoTime();
+        check(system.sumSquares(count, batchSize) == (count - 1L) * count * (2L * count - 1) / 6, 0);
+        return secondsSince(start);
     }
 
     private void largeInput(int count, boolean isBroadcast) throws InterruptedException, ExecutionException {

@@ -1,0 +1,10 @@
+/**
+ * Example that groups points into clusters, with one broadcast and one mapping per round.
+ *
+ * <p>The loop of {@link org.gridspace.examples.kmeans.KMeans} runs in the master, on the calling thread. The workers
+ * need only the {@code java.base} module.
+ */
+@NullMarked
+package org.gridspace.examples.kmeans;
+
+import org.jspecify.annotations.NullMarked;
