@@ -59,7 +59,7 @@ final class LeasedTask {
     private volatile QueuedTaskEntry entry;
     private final TaskJdk java;
     private final AttemptTimer timer = new AttemptTimer(System.nanoTime());
-    private volatile boolean hasScope;
+    private final TaskScope scope = new TaskScope();
     private volatile @Nullable JobDescriptor job; // set by the slot, as is the next field
     private volatile TaskTrust trust = TaskTrust.NONE;
     private @Nullable TaskRunner child; // guarded by this, as are all below
@@ -270,7 +270,7 @@ final class LeasedTask {
     /** Returns whether the task has neither printed nor used the space, so that a batch could have held it. */
     boolean hasRunInIsolation() {
         OutputForwarder forwarder = outputForwarder();
-        return !hasScope && (forwarder == null || !forwarder.hasBegun());
+        return !scope.wasRequested() && (forwarder == null || !forwarder.hasBegun());
     }
 
     /** Returns the trust between the task and this worker. There is none before {@link #belongsTo} is called. */
@@ -379,10 +379,11 @@ final class LeasedTask {
             notifyAll();
             if (victim != null && why == StopReason.CANCELLED) { // under the lock, so that it hits no later task
                 victim.cancel(Objects.requireNonNull(entry.number));
-                return;
             }
         }
-        if (victim != null) {
+        if (why == StopReason.CANCELLED) {
+            scope.end(); // the task may run on for a while, but must take no further entry
+        } else if (victim != null) {
             victim.close();
         }
     }
@@ -492,12 +493,13 @@ final class LeasedTask {
      * job, and ends with the task lease.
      */
     CompletableFuture<ScopedSession> openScope(long longestLeaseMillis) {
-        hasScope = true;
-        if (!awaitOwnLease()) {
-            return CompletableFuture.failedFuture(new IllegalStateException("the task has been stopped"));
-        }
-        switchToLongestLease();
-        return Objects.requireNonNull(lease).held().openScope("job", longestLeaseMillis);
+        return scope.open(() -> {
+            if (!awaitOwnLease() || stopped() != null) {
+                return CompletableFuture.failedFuture(new IllegalStateException("the task has been stopped"));
+            }
+            switchToLongestLease();
+            return Objects.requireNonNull(lease).held().openScope("job", longestLeaseMillis);
+        });
     }
 
     /**
