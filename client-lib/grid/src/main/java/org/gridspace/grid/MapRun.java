@@ -182,6 +182,8 @@ final class MapRun implements AutoCloseable {
         Finished batch = running.poll();
         if (batch != null) {
             onFinished(batch);
+        } else if (running.size() == 0 && waitedAtNanos - startNanos >= ProgressReporter.PERIOD_NANOS) {
+            reader.requireNoDeadlock();
         } else if (running.size() >= window.size()) {
             // Elements in batches of a fixed size may wait for each other, however few slots there are.
             window.onSilence(waitedAtNanos - startNanos, plan.batchSize() > 0 ? () -> Long.MAX_VALUE : target.slots());

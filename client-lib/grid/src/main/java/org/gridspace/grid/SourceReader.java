@@ -22,6 +22,9 @@ interface SourceReader extends AutoCloseable {
         return false;
     }
 
+    /** Throws an {@code IllegalStateException} if the source waits for a lock that the calling thread holds. */
+    default void requireNoDeadlock() {}
+
     /** Returns the number of all elements, or -1 while it is unknown. */
     long total();
 

@@ -74,6 +74,24 @@ final class ThreadedSourceReader implements SourceReader {
         }
     }
 
+    @Override
+    public synchronized void requireNoDeadlock() {
+        ThreadInfo info;
+        try {
+            info = thread == null ? null : ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
+        } catch (SecurityException | LinkageError e) {
+            return; // this runtime does not tell
+        }
+        if (info != null
+                && info.getThreadState() != Thread.State.TIMED_WAITING
+                && info.getLockOwnerId() == Thread.currentThread().getId()
+                && !info.getLockInfo().getClassName().equals(getClass().getName())) {
+            throw new IllegalStateException("the source of a mapping waits for a lock that the reader of its results"
+                    + " holds; call stream() or outcomes() in a synchronized block, so that the same thread reads the"
+                    + " source");
+        }
+    }
+
     private void readAll() {
         Throwable thrown = null;
         try {
@@ -171,7 +189,6 @@ final class ThreadedSourceReader implements SourceReader {
 
     /** Lets the thread end at the source's next element. Returns the thread, if it has started. */
     synchronized @Nullable Thread stop() {
-
         isStopped = true;
         notifyAll();
         return thread;
@@ -184,7 +201,7 @@ final class ThreadedSourceReader implements SourceReader {
             return;
         }
         Thread running = stop();
-        if (running != null && !endsSoon(running)) {
+        if (running != null && (isBlockedInSource(running) || !endsSoon(running))) {
             running.interrupt();
             if (!endsSoon(running)) { // Closing ends a read from a socket, but a reader's lock would block this thread.
                 DaemonThreads.start("gridspace-map-source-close", stream::close);
@@ -192,6 +209,10 @@ final class ThreadedSourceReader implements SourceReader {
             }
         }
         stream.close();
+    }
+
+    private boolean isBlockedInSource(Thread running) {
+        return isWaiting() && running.getState() != Thread.State.RUNNABLE;
     }
 
     private static boolean endsSoon(Thread running) {

@@ -426,7 +426,10 @@ final class ProgramStateRestorer {
 
         void set() {
             try {
-                field.set(holder, value);
+                // An equal string stays, because a per-process value of an earlier stage may compare it by identity.
+                if (!(value instanceof String && value.equals(field.get(holder)))) {
+                    field.set(holder, value);
+                }
             } catch (IllegalAccessException e) {
                 throw new IllegalStateException(key, e);
             }

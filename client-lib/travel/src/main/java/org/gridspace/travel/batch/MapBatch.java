@@ -88,8 +88,9 @@ public final class MapBatch implements Callable<@Nullable Object> {
         var output = new BatchOutput(reducer, host);
         long startNanos = System.nanoTime();
         for (int i = 0; i < elements.size() && (i == 0 || !mustStop(output, startNanos, host)); i++) {
+            Object result;
             try {
-                output.add(mapper.apply(elements.get(i)), i + 1 == elements.size());
+                result = mapper.apply(elements.get(i));
             } catch (Exception | AssertionError | StackOverflowError e) {
                 if (!has(CATCHES)) {
                     throw e;
@@ -98,7 +99,10 @@ public final class MapBatch implements Callable<@Nullable Object> {
                 if (!has(CONTINUES) || e instanceof InterruptedException) {
                     break;
                 }
+                continue;
             }
+            // A reducer that throws may leave its value half updated, so it fails the whole batch.
+            output.add(result, i + 1 == elements.size());
         }
         return output.finish(has(TIMED) ? System.nanoTime() - startNanos : 0);
     }
