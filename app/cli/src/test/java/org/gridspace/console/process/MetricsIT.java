@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.gridspace.console.node.NodeAdminChannel;
 import org.gridspace.console.node.NodeFiles;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
+import org.gridspace.task.GridFunction;
 import org.gridspace.testkit.PortReservations;
 import org.gridspace.testkit.SmallClassPath;
 import org.gridspace.testkit.SourceCheckout;
@@ -44,6 +46,14 @@ class MetricsIT {
     private Path folder;
 
     private final List<Launched> all = new ArrayList<>();
+
+    /** Fails for 0. A lambda would initialize the test class, whose fields need the checkout, in the sandbox. */
+    private record Reciprocal() implements GridFunction<Integer, Integer> {
+        @Override
+        public Integer apply(Integer n) {
+            return 1 / n;
+        }
+    }
 
     @BeforeEach
     void requirePromtool() throws InterruptedException {
@@ -114,9 +124,13 @@ class MetricsIT {
             GridExecutor unfit =
                     master.executor("unfit", JobOptions.builder().needs("gpu").build());
             try {
-                for (int i = 0; i < 5; i++) {
+                for (int i = 0; i < 4; i++) {
                     pool.submit(new Spin(i, 10)).get();
                 }
+                assertThat(pool.map(IntStream.range(0, 96).boxed(), new Reciprocal())
+                                .batch(96)
+                                .outcomes())
+                        .hasSize(96);
                 for (int i = 0; i < 3; i++) {
                     pool.submit(new Talk(i));
                 }
@@ -130,6 +144,8 @@ class MetricsIT {
                         "gridspace_jobs{space=\"render\",state=\"running\"} 1.0",
                         "gridspace_jobs{space=\"render\",state=\"blocked\"} 1.0",
                         "gridspace_slots{state=\"busy\"} 1.0",
+                        "gridspace_elements{space=\"render\",state=\"failed\"} 1.0",
+                        "gridspace_elements{space=\"render\",state=\"returned\"} 99.0",
                         "gridspace_space_replicas{space=\"render\"} 1.0");
                 assertAccepted("metrics <", ofNode);
                 assertAccepted("metrics <", ofConsole);
