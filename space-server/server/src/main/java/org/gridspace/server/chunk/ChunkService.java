@@ -170,8 +170,7 @@ public final class ChunkService implements AutoCloseable {
             } else if (request instanceof PieceRequest.Get get) {
                 return get(here, get);
             } else if (request instanceof PieceRequest.GetAny any) {
-                ChunkHash name = sentChunks.select(any.names(), any.minAgeMillis(), System.nanoTime());
-                return name == null ? new Reply.Done(sequence) : get(here, new PieceRequest.Get(sequence, name));
+                return getAny(here, any);
             }
             if (request instanceof PieceRequest.Drop drop) {
                 here.drop(drop.names());
@@ -182,6 +181,18 @@ public final class ChunkService implements AutoCloseable {
             }
             return new Reply.Refused(
                     sequence, Refusal.BAD_REQUEST, "a host does not handle this kind of chunk request");
+        }
+
+        private Reply getAny(ChunkStore here, PieceRequest.GetAny any) throws IOException {
+            ChunkHash name = sentChunks.select(any.names(), any.minAgeMillis(), System.nanoTime());
+            if (name == null) {
+                return new Reply.Done(any.sequence());
+            }
+            Reply reply = get(here, new PieceRequest.Get(any.sequence(), name));
+            if (!(reply instanceof Reply.PieceIs)) {
+                sentChunks.forget(List.of(name)); // otherwise the next worker would hear that a peer has the chunk
+            }
+            return reply;
         }
 
         private Reply put(ChunkStore here, PieceRequest.Put put) throws IOException {

@@ -87,6 +87,22 @@ class ChunkServiceTest {
         }
     }
 
+    @Test
+    void getAny_chunkWasDropped_tellsEveryWorkerThatItIsMissing() throws Exception {
+        try (ChunkService service = new ChunkService(folder, Identity.ANONYMOUS);
+                ChunkService.Session session = service.openClientSession(List::of)) {
+            var check = new PieceRequest.GetAny(2, List.of(NAME), 3_600_000);
+            ask(session, new PieceRequest.Put(1, NAME, SOME)).get();
+            assertThat(ask(session, check).get()).isInstanceOf(Reply.PieceIs.class);
+            assertThat(ask(session, check).get()).isInstanceOf(Reply.Done.class);
+
+            ask(session, new PieceRequest.Drop(3, List.of(NAME))).get();
+
+            assertThat(ask(session, check).get()).isInstanceOf(Reply.PiecesMissing.class);
+            assertThat(ask(session, check).get()).isInstanceOf(Reply.PiecesMissing.class);
+        }
+    }
+
     /** Otherwise, two hosts that send each other a request at the same time would deadlock. */
     @Test
     void ask_allClientsWaitForOtherHosts_hostsAreAnswered() throws Exception {
