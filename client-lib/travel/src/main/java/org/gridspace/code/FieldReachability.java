@@ -55,8 +55,13 @@ public final class FieldReachability {
             Set.of("toString()Ljava/lang/String;", "equals(Ljava/lang/Object;)Z", "hashCode()I");
 
     /** The methods through which code can reach classes and members that the analysis does not see. */
-    private static final Pattern REFLECTION = Pattern.compile(
-            "java/lang/Class\\.(forName|get(Declared)?(Field|Method)s?)|java/util/ServiceLoader\\..*|java/lang/invoke/MethodHandles\\$Lookup\\.findStatic.*|java/.*ClassLoader\\.loadClass");
+    private static final Pattern REFLECTION =
+            Pattern.compile("java/lang/Class\\.(forName|get(Declared)?(Field|Method)s?)|java/util/ServiceLoader\\..*"
+                    + "|java/lang/invoke/MethodHandles\\$Lookup\\.findStatic.*|java/.*ClassLoader\\.loadClass"
+                    + "|java/io/ObjectInput(Stream)?\\.read(Object|Unshared)");
+
+    /** Finds the class names in a descriptor or a generic signature. */
+    private static final Pattern CLASS_NAME = Pattern.compile("L([^;<]+)");
 
     /** Limits the time spent in a large library. */
     private static final int MAX_CLASSES_PER_LIBRARY = 100;
@@ -85,6 +90,7 @@ public final class FieldReachability {
     private final Set<String> assignedStatics = new HashSet<>();
     private final Set<String> strings = new HashSet<>();
     private final List<ParsedClass> enums = new ArrayList<>();
+    private final List<ParsedClass> literals = new ArrayList<>();
 
     private record ClassKey(String name, ClassLoader loader) {}
 
@@ -200,25 +206,55 @@ public final class FieldReachability {
     }
 
     /**
-     * Returns the classes whose static fields the task may use without this analysis finding them: by reflection, or in
-     * the static initializers that run in the sandbox. See {@link RewrittenClasses#needed}.
+     * Returns the classes whose initializers the task may rely on: for their side effects, or for static fields that it uses
+     * by reflection, in objects that a library creates, or in other initializers. See {@link RewrittenClasses#needed}.
      *
      * @param stripped the classes whose initializers do not run
      */
     Set<String> indirectlyUsedClasses(Set<String> stripped) {
         var indirect = new FieldReachability(rules);
         indirect.trees.putAll(trees);
+        indirect.called.addAll(called);
+        literals.forEach(indirect::markFieldTypes);
         Set<String> done = new HashSet<>(stripped);
         for (int known = -1; known < done.size(); ) {
             known = done.size();
             indirect.classes().stream().filter(each -> done.add(each.name())).forEach(indirect::scanInitializer);
             indirect.follow();
         }
-        return usesReflection
-                ? Set.of(RewrittenClasses.ANY)
-                : indirect.statics.values().stream()
-                        .map(use -> use.owner().name())
-                        .collect(Collectors.toSet());
+        if (usesReflection || indirect.usesReflection) {
+            return Set.of(RewrittenClasses.ANY);
+        }
+        return Stream.concat(
+                        indirect.statics.values().stream().map(StaticUse::owner),
+                        indirect.classes().stream()
+                                .filter(each -> !stripped.contains(each.name()) && indirect.hasSideEffects(each)))
+                .map(ParsedClass::name)
+                .collect(Collectors.toSet());
+    }
+
+    private boolean hasSideEffects(ParsedClass owner) {
+        StaticInitializer initializer = StaticInitializer.of(owner.node());
+        return initializer != null && initializer.callsForSideEffect(this::isProgram);
+    }
+
+    /** A library that is given a class, such as a JSON parser, may also create the objects in that class's fields. */
+    private void markFieldTypes(@Nullable ParsedClass owner) {
+        if (owner == null || !seen.add("fields of " + owner.name())) {
+            return;
+        }
+        owner.node().fields.stream()
+                .filter(field -> !Modifier.isStatic(field.access))
+                .flatMap(field -> CLASS_NAME
+                        .matcher(Objects.requireNonNullElse(field.signature, field.desc))
+                        .results())
+                .forEach(name -> {
+                    markClassLiteral(name.group(1), owner.loader());
+                    markFieldTypes(tree(name.group(1), owner.loader()));
+                });
+        if (owner.node().superName != null) {
+            markFieldTypes(tree(owner.node().superName, owner.loader()));
+        }
     }
 
     private void scanInitializer(ParsedClass owner) {
@@ -420,6 +456,7 @@ public final class FieldReachability {
         markInstantiated(name, loader);
         ParsedClass tree = tree(name, loader);
         if (tree != null) {
+            literals.add(tree);
             tree.node().methods.stream()
                     .filter(method -> method.name.equals("<init>"))
                     .forEach(method -> pending.add(() -> scan(tree, method)));

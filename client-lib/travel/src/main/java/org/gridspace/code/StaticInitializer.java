@@ -85,13 +85,14 @@ public final class StaticInitializer {
 
     /**
      * Returns whether a static field always gets its value from its own class: a compile-time constant, an enum
-     * constant, a synthetic field, a field of an interface (which cannot be assigned from outside), or the memory offset
-     * of a field, which depends on the JVM's options.
+     * constant, a synthetic field, a field of an interface (which cannot be assigned from outside), the memory offset
+     * of a field, which depends on the JVM's options, or the list of serial fields, which counts only if it is final.
      */
     public static boolean isSelfInitialized(ClassNode owner, FieldNode field) {
         return field.value != null
                 || (field.access & (Opcodes.ACC_ENUM | Opcodes.ACC_SYNTHETIC)) != 0
                 || (owner.access & Opcodes.ACC_INTERFACE) != 0
+                || field.name.equals("serialPersistentFields")
                 || isFieldOffset(owner, field);
     }
 
@@ -302,6 +303,14 @@ public final class StaticInitializer {
             }
         }
         return sideEffects;
+    }
+
+    /** Returns whether a statement that uses no field of the class calls the program. */
+    boolean callsForSideEffect(Predicate<String> isProgram) {
+        return instructions(statement ->
+                        statement.writes().isEmpty() && statement.reads().isEmpty())
+                .stream()
+                .anyMatch(each -> each instanceof MethodInsnNode call && isProgram.test(call.owner));
     }
 
     /** Returns whether any statement matches the predicate. */

@@ -12,7 +12,8 @@ import java.util.TreeSet;
  * from these lists whether it can run the tasks of several jars. All names are internal names. Treated as immutable.
  *
  * @param forms the rewritten classes by name
- * @param needed the classes whose static fields the tasks may use although they do not ship them, or {@link #ANY}
+ * @param needed the classes whose initializers the tasks may rely on, for side effects or for fields that they do not
+ *     ship, or {@link #ANY}
  */
 public record RewrittenClasses(Map<String, Form> forms, Set<String> needed) {
     /** The name of the list in a task's jar. Masters of the previous release write none. */

@@ -2,6 +2,7 @@ package org.gridspace.worker;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +28,7 @@ final class ActiveJob {
     private final FileDamageDetector fileDamage = new FileDamageDetector();
     private @Nullable CompletableFuture<Boolean> wantsOutput; // guarded by this
     private volatile Map.@Nullable Entry<String, Map<String, InputEntry>> inputsByHash;
-    private final Map<String, Integer> processGroups = new ConcurrentHashMap<>();
+    private final Set<String> refusedJars = ConcurrentHashMap.newKeySet();
     private volatile boolean over;
     private volatile boolean isKeptWhileIdle;
     private volatile long taskNanos = -1;
@@ -111,9 +112,9 @@ final class ActiveJob {
         usedAtNanos = System.nanoTime();
     }
 
-    /** Returns the modifiable numbers of the groups of processes for those jars that need more than the first group. */
-    Map<String, Integer> processGroups() {
-        return processGroups;
+    /** Returns the modifiable set of the hashes of those jars that a process of this job has refused. */
+    Set<String> refusedJars() {
+        return refusedJars;
     }
 
     /** Keeps the job and its processes until the job ends, because this worker serves no other program. */

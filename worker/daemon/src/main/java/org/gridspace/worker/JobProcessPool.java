@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Pools sandbox processes that are bound to jobs, and keeps them while their jobs are active. A process runs the tasks of
- * all jars of its job that it accepts. A jar that it refuses moves to another <em>group</em> of processes.
+ * all jars of its job that it accepts. A jar that has been refused gets processes of its own.
  *
  * <p>If memory allows, the pool holds more processes than tasks may run, so that jobs whose tasks alternate do not evict
  * each other's processes. The processes that have been idle longest are evicted first. Thread-safe.
@@ -44,9 +44,6 @@ import org.jspecify.annotations.Nullable;
 final class JobProcessPool implements TaskRunnerProvider {
     /** The number of processes beyond the tasks that may run, above which their actual use of memory is checked. */
     static final int SPARE = 3;
-
-    /** In this group, a process that refuses a jar is replaced. */
-    private static final int LAST_GROUP = 3;
 
     private static final Logger LOG = System.getLogger(JobProcessPool.class.getName());
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
@@ -76,11 +73,17 @@ final class JobProcessPool implements TaskRunnerProvider {
     /**
      * The pool key: the properties that all tasks of one sandbox process share.
      *
+     * @param onlyJar the hash of the jar that has the process to itself, or null if the job's jars share it
      * @param isUnprovenSubtask whether another worker may have forged the tasks, which therefore must not be able to
      *     influence the tasks that the master has written
      */
     private record Binding(
-            ActiveJob job, int group, SpaceClient client, TaskJdk java, TaskTrust trust, boolean isUnprovenSubtask) {
+            ActiveJob job,
+            @Nullable String onlyJar,
+            SpaceClient client,
+            TaskJdk java,
+            TaskTrust trust,
+            boolean isUnprovenSubtask) {
         /** Returns the job's key if the tasks are trusted, otherwise null. */
         @Nullable
         JobKey key() {
@@ -148,9 +151,10 @@ final class JobProcessPool implements TaskRunnerProvider {
         config.setTestOnBorrow(true);
         config.setTestOnReturn(true);
         config.setTestWhileIdle(true);
-        config.setEvictionPolicy(
-                (unused, idle, idleOfKey) -> idle.getIdleDuration().compareTo(IDLE_TIMEOUT) > 0
-                        && (idle.getObject().binding.group > 0 || idleOfKey > places.getAsInt() || isMemoryShort()));
+        config.setEvictionPolicy((unused, idle, idleOfKey) -> idle.getIdleDuration()
+                                .compareTo(IDLE_TIMEOUT)
+                        > 0
+                && (idle.getObject().binding.onlyJar != null || idleOfKey > places.getAsInt() || isMemoryShort()));
         config.setNumTestsPerEvictionRun(-1);
         config.setJmxEnabled(false);
         this.pool = new GenericKeyedObjectPool<>(new JobProcessFactory(), config);
@@ -163,9 +167,9 @@ final class JobProcessPool implements TaskRunnerProvider {
         boolean isUnprovenSubtask = task.entry().subtask != null && task.trust().key() == null;
         String jar = String.valueOf(task.entry().code);
         while (true) {
-            int group = job.processGroups().getOrDefault(jar, 0);
+            String onlyJar = job.refusedJars().contains(jar) ? jar : null;
             JobProcess bound =
-                    borrow(new Binding(job, group, client, task.java(), task.trust(), isUnprovenSubtask), jar);
+                    borrow(new Binding(job, onlyJar, client, task.java(), task.trust(), isUnprovenSubtask), jar);
             if (!bound.isUsed) {
                 onNewProcess(task, bound);
             }
@@ -202,10 +206,8 @@ final class JobProcessPool implements TaskRunnerProvider {
             isAdded = bound.sandboxProcess.addJar(jar, code.jar(binding.client, binding.job.id(), jar));
             if (isAdded) {
                 bound.jars.add(jar);
-            } else if (binding.group < LAST_GROUP) {
-                binding.job.processGroups().merge(jar, binding.group + 1, Math::max);
             } else {
-                bound.sandboxProcess.close();
+                binding.job.refusedJars().add(jar);
             }
         } catch (SandboxProcessDiedException e) {
             LOG.log(Level.DEBUG, "A sandbox process died while it added a jar; using another process", e);
