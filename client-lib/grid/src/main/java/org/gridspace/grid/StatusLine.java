@@ -50,8 +50,11 @@ public final class StatusLine {
     /** Adds or replaces the line of a bar. */
     void show(Object bar, String line) {
         write(() -> {
-            lines.put(bar, line);
-            if (isInForeignLine) {
+            boolean isNew = lines.put(bar, line) == null;
+            if (isInForeignLine && isNew) { // the program may complete its line only after this bar has ended
+                isInForeignLine = false;
+                return System.lineSeparator() + draw();
+            } else if (isInForeignLine) {
                 return "";
             } else if (drawn.size() > 1 || lines.size() > 1) {
                 return erase() + draw();

@@ -141,9 +141,8 @@ class ProgressBarTest {
                 .toList();
     }
 
-    @Test
-    void above_programPrintsWhileTwoBarsRun_keepsEveryLineReadable() {
-        var program = new PrintStream(
+    private PrintStream program() {
+        return new PrintStream(
                 line.above(new OutputStream() {
                     @Override
                     public void write(int b) {
@@ -152,6 +151,20 @@ class ProgressBarTest {
                 }),
                 true,
                 StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void show_programHasBegunALine_startsTheBarBelowIt() {
+        program().print("round 2: ");
+
+        line.show("a", "bar");
+
+        assertThat(screen()).map(String::strip).containsExactly("round 2:", "bar");
+    }
+
+    @Test
+    void above_programPrintsWhileTwoBarsRun_keepsEveryLineReadable() {
+        PrintStream program = program();
 
         line.show("a", "first bar, at the start");
         line.show("b", "second bar");
