@@ -67,15 +67,20 @@ public final class TaskRandomSeeder {
                 && isGenerator(type);
     }
 
-    /** Moves a generator to a stream. The generator is changed in place, because other objects refer to it. */
-    public static void reseed(RandomGenerator generator, long stream) throws IOException {
+    /**
+     * Moves a generator to a stream. The generator is changed in place, because other objects refer to it.
+     *
+     * @return false if the generator is a subclass of {@code Random} with state that {@code setSeed} does not reach
+     */
+    public static boolean reseed(RandomGenerator generator, long stream) throws IOException {
         if (stream == 0) {
-            return;
+            return true;
         }
         long seed = seed(generator.nextLong(), stream);
         if (generator instanceof Random random) {
+            boolean followsSeed = random.getClass() == Random.class || followsSeed(random, seed);
             random.setSeed(seed);
-            return;
+            return followsSeed;
         }
         Object seeded = newGenerator(generator.getClass(), seed);
         MemoryLayout layout = MemoryLayout.of(generator.getClass());
@@ -85,6 +90,14 @@ public final class TaskRandomSeeder {
         for (SerializedField field : layout.references) {
             field.set(generator, field.get(seeded));
         }
+        return true;
+    }
+
+    private static boolean followsSeed(Random random, long seed) {
+        random.setSeed(seed);
+        long first = random.nextLong();
+        random.setSeed(seed);
+        return random.nextLong() == first;
     }
 
     /**

@@ -21,7 +21,7 @@ public final class ElementFailed extends CompletionException {
     }
 
     @SuppressWarnings("checkstyle:IllegalCatch") // a task's exception may fail to build its message
-    private static String describe(Throwable cause) {
+    static String describe(Throwable cause) {
         try {
             return cause.toString();
         } catch (RuntimeException | StackOverflowError e) {

@@ -10,11 +10,15 @@ import org.gridspace.travel.batch.PackedValues;
  * @param bytesEach the estimated serialized size of one element
  * @param maxBatch the most elements that one batch may take from this slice
  * @param failures the number of failed attempts with these elements
- * @param number identifies the slice among those whose results count. The slices of the source are numbered from 0, and
- *     their parts have negative numbers
+ * @param origin the number of the slice of the source that had all the values, counted from 0
  */
 record ElementSlice(
-        long index, PackedValues all, int offset, int count, long bytesEach, int maxBatch, int failures, long number) {
+        long index, PackedValues all, int offset, int count, long bytesEach, int maxBatch, int failures, long origin) {
+    /** Identifies the slice among those whose results count. The parts of the source's slices have negative numbers. */
+    long number() {
+        return count == all.size() ? origin : ~index;
+    }
+
     PackedValues values() {
         return all.slice(offset, offset + count);
     }
@@ -28,16 +32,15 @@ record ElementSlice(
     ElementSlice part(int from, int to) {
         return to - from == count
                 ? this
-                : new ElementSlice(
-                        index + from, all, offset + from, to - from, bytesEach, maxBatch, 0, ~(index + from));
+                : new ElementSlice(index + from, all, offset + from, to - from, bytesEach, maxBatch, 0, origin);
     }
 
     ElementSlice inBatchesOf(int most) {
-        return new ElementSlice(index, all, offset, count, bytesEach, most, failures, number);
+        return new ElementSlice(index, all, offset, count, bytesEach, most, failures, origin);
     }
 
     ElementSlice afterFailures(int attempts) {
-        return new ElementSlice(index, all, offset, count, bytesEach, maxBatch, attempts, number);
+        return new ElementSlice(index, all, offset, count, bytesEach, maxBatch, attempts, origin);
     }
 
     /** Returns the element at the given position in the source. */

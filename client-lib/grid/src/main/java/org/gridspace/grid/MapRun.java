@@ -383,6 +383,7 @@ final class MapRun implements AutoCloseable {
         } else if (slice.count() > 1) {
             sizer.onFailed(slice.count(), System.nanoTime());
             if (!repeatWhole(slice, Math.max(1, target.scheduling().retries()))) {
+                generators.onSplit(failure);
                 split(slice);
             }
             return;

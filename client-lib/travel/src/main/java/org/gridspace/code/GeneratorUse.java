@@ -21,51 +21,30 @@ public final class GeneratorUse {
         private boolean wasMapped;
     }
 
-    /** The streams that this use has reserved for one generator. */
-    private static final class Claim {
-        private final long firstStream;
-
-        /** The elements whose batch has the first stream. */
-        private long from;
-
-        private long to = Long.MAX_VALUE;
-        private boolean isShared;
-
-        Claim(long firstStream) {
-            this.firstStream = firstStream;
-        }
-    }
+    /** The first of the streams that this use has reserved for one generator, and the batch that has it. */
+    private record Claim(long firstStream, long firstBatch) {}
 
     /** Returns the stream of a generator in a submitted task. */
     public long streamOfTask(Object generator) {
-        return claim(generator, false).firstStream;
+        return claim(generator, false, 0).firstStream;
     }
 
     /**
-     * Returns the stream of a generator in a batch of a mapping. The first batch with the generator gets the first stream.
-     * If that batch is divided, the first part with the generator inherits the stream, so an element's own generator is
-     * never reseeded.
+     * Returns the stream of a generator in a batch of a mapping. The first batch with the generator gets the first stream,
+     * so an element's own generator is never reseeded.
      *
      * @param batch a number that no other batch of the mapping has
-     * @param from the index of the batch's first element
-     * @param to the index after its last element
      */
-    public long streamOfBatch(Object generator, long batch, long from, long to) {
-        Claim claim = claim(generator, true);
-        if (claim.isShared ? from == claim.from : from >= claim.from && to <= claim.to) {
-            claim.from = from;
-            claim.to = to;
-            return claim.firstStream;
-        }
-        claim.isShared = true;
-        return claim.firstStream + batch;
+    public long streamOfBatch(Object generator, long batch) {
+        Claim claim = claim(generator, true, batch);
+        return claim.firstStream + (batch == claim.firstBatch ? 0 : batch);
     }
 
-    private Claim claim(Object generator, boolean isMapping) {
+    private Claim claim(Object generator, boolean isMapping, long batch) {
         if (claims == null) {
             claims = new WeakIdentityMap<>();
         }
-        return claims.computeIfAbsent(generator, () -> new Claim(reserve(generator, isMapping)));
+        return claims.computeIfAbsent(generator, () -> new Claim(reserve(generator, isMapping), batch));
     }
 
     /** The streams 0, 1, 2 and so on go to a generator's first submissions, or else to the batches of its first mapping. */

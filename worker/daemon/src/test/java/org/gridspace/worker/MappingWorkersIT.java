@@ -62,6 +62,20 @@ class MappingWorkersIT {
         }
     }
 
+    /** A subclass of {@code Random} on which {@code setSeed} has no effect. */
+    private static final class XorShift extends Random {
+        private static final long serialVersionUID = 1L;
+        private long state = 1;
+
+        @Override
+        protected int next(int bits) {
+            state ^= state << 13;
+            state ^= state >>> 7;
+            state ^= state << 17;
+            return (int) (state >>> 64 - bits);
+        }
+    }
+
     @Nested
     class OwnWorker extends OneWorkerTests {
         @BeforeAll
@@ -232,6 +246,35 @@ class MappingWorkersIT {
                     .satisfiesExactly(
                             line -> assertThat(line).contains("LibraryGenerator", "own seed"),
                             line -> assertThat(line).contains("java.util.Random", "broadcast", "own seed"));
+        }
+
+        @Test
+        void map_subclassOfRandomIgnoresItsSeed_warns() {
+            try (GridExecutor pool = executor()) {
+                var captured = new XorShift();
+                pool.map(upTo(20), n -> captured.nextLong()).toList();
+            }
+
+            assertThat(printed.toString(UTF_8)).contains(WARNING, "XorShift");
+        }
+
+        @Test
+        @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the output ends the batch
+        void map_onlyBatchStopsEarly_repeatsNoNumberAndKeepsOwnSequences() {
+            try (GridExecutor pool = executor()) {
+                var shared = new Random(1);
+                List<long[]> drawn = pool.map(upTo(100).map(Random::new), own -> {
+                            System.out.println((".".repeat(99) + "\n").repeat(100));
+                            return new long[] {shared.nextLong(), own.nextLong()};
+                        })
+                        .batch(100)
+                        .toList();
+
+                assertThat(drawn).map(pair -> pair[0]).doesNotHaveDuplicates();
+                assertThat(drawn)
+                        .map(pair -> pair[1])
+                        .isEqualTo(upTo(100).map(n -> new Random(n).nextLong()).toList());
+            }
         }
 
         @Test

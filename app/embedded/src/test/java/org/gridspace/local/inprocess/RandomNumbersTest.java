@@ -139,6 +139,17 @@ class RandomNumbersTest {
     }
 
     @Test
+    void generatorOfSeveralElementsInOneBatch_oneIsRetried_repeatsNoNumber() {
+        List<Random> groups = upTo(3).map(Random::new).toList();
+        Stream<Draw> draws = upTo(300).map(n -> new Draw(n, groups.get(n / 100)));
+
+        assertThat(pool.map(draws, draw -> failingOnce(draw.index(), draw.call()))
+                        .batch(100)
+                        .toList())
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void sharedGenerator_onlyInLateElements_dependsOnTheSeedAlone() {
         assertThat(lateDraws()).doesNotHaveDuplicates().isEqualTo(lateDraws());
     }

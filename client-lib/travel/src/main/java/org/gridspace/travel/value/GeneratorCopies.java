@@ -104,8 +104,10 @@ public final class GeneratorCopies implements ReadHooks {
         }
         Set<Object> reseeded = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Object copy : copies) {
-            if (TaskRandomSeeder.mayReseed(copy.getClass()) && reseeded.add(copy)) {
-                TaskRandomSeeder.reseed((RandomGenerator) copy, streams.getOrDefault(copy, usual));
+            if (TaskRandomSeeder.mayReseed(copy.getClass())
+                    && !reseeded.contains(copy)
+                    && TaskRandomSeeder.reseed((RandomGenerator) copy, streams.getOrDefault(copy, usual))) {
+                reseeded.add(copy);
             }
         }
         for (Object copy : copies) {
