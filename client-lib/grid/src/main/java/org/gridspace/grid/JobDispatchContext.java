@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import net.jini.core.entry.Entry;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.dispatch.DispatchContext;
 import org.gridspace.grid.dispatch.DispatchedTask;
@@ -99,11 +100,17 @@ final class JobDispatchContext implements DispatchContext {
 
     @Override
     public CompletableFuture<Boolean> isRunning(DispatchedTask task) {
-        return outage.isOngoing()
-                ? CompletableFuture.failedFuture(new GridUnavailable("the space is unreachable"))
-                : grid.client()
-                        .readIfExists(TaskAttempt.template(job, task.number()), 0)
-                        .future()
-                        .thenApply(Optional::isPresent);
+        if (outage.isOngoing()) {
+            return CompletableFuture.failedFuture(new GridUnavailable("the space is unreachable"));
+        }
+        // A lost worker leaves its attempt entry behind, while the task waits in the queue again.
+        return has(TaskAttempt.template(job, task.number()))
+                .thenCompose(hasBegun -> hasBegun
+                        ? has(QueuedTaskEntry.template(job, task.number())).thenApply(isQueued -> !isQueued)
+                        : CompletableFuture.completedFuture(false));
+    }
+
+    private CompletableFuture<Boolean> has(Entry template) {
+        return grid.client().read(template, 0).future().thenApply(Optional::isPresent);
     }
 }
