@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.gridspace.common.Unreachable;
 import org.gridspace.travel.value.ProcessValue;
 
 /**
@@ -43,9 +42,7 @@ public final class BroadcastRegistry implements AutoCloseable {
         values.put(handle, stored);
         bytes += stored.bytes;
         published.setRetention(user -> user.keep(retain(handle)));
-        handle.setOriginal(published);
-        Unreachable.then(published, () -> {
-            handle.setOriginal(null);
+        published.register(() -> {
             if (!keepsDropped) {
                 remove(handle);
             }

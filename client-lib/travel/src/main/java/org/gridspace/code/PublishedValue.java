@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.gridspace.common.Unreachable;
 import org.gridspace.travel.value.ProcessValue;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,24 @@ final class PublishedValue<T extends @Nullable Object> implements Supplier<T>, S
     /** Sets the action behind {@link #retainFor}, for a value that may be deleted before its job ends. */
     void setRetention(Consumer<BlobStore> action) {
         retention = action;
+    }
+
+    /** Lets each task that holds this factory keep the values in it. The factory itself stays until its job ends. */
+    void retainInTasks(List<PublishedValue<?>> held) {
+        if (!held.isEmpty()) {
+            setRetention(user -> held.forEach(value -> value.retainFor(user)));
+            register(() -> {});
+        }
+    }
+
+    /** Lets the copies of the handle in this process keep this supplier alive, and runs an action when all are gone. */
+    void register(Runnable onDropped) {
+        ProcessValue own = handle; // the action must not refer to this object
+        own.setOriginal(this);
+        Unreachable.then(this, () -> {
+            own.setOriginal(null);
+            onDropped.run();
+        });
     }
 
     /** Keeps the stored value for as long as a task, or another stored value, that refers to it. */

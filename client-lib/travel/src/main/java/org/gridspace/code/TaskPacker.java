@@ -223,6 +223,7 @@ public final class TaskPacker {
         var graph = new TaskWriteHooks(TaskAnalysis.UsedFields.NONE, ClassShippingRules.forTaskClass(program), blobs);
         graph.sendAllFields();
         String input = store(value, "the broadcast value", graph, blobs);
+        graph.retainPublishedValues();
         return new PublishedValue<T>(
                 () -> value, new ProcessValue(UUID.randomUUID(), input, false), blobs.job(), graph);
     }
@@ -247,7 +248,9 @@ public final class TaskPacker {
         known.warnings().forEach(DifferenceWarnings::report);
         TaskWriteHooks graph = hooks(known, factory, rules, blobs);
         var handle = new ProcessValue(UUID.randomUUID(), store(factory, FACTORY, graph, blobs), true);
-        return new PublishedValue<T>(new LazyValue<T>(factory), handle, blobs.job(), graph);
+        var supplier = new PublishedValue<T>(new LazyValue<T>(factory), handle, blobs.job(), graph);
+        supplier.retainInTasks(graph.publishedValues());
+        return supplier;
     }
 
     private static String discard(BlobStore.Content content) {
@@ -273,9 +276,6 @@ public final class TaskPacker {
                     what
                             + " cannot be stored, because the hosts of the space run a release without large values. Upgrade the grid's services first",
                     null);
-        }
-        if (!input.isEmpty()) { // not a trial
-            graph.retainPublishedValues();
         }
         return input;
     }

@@ -189,6 +189,11 @@ final class TaskWriteHooks implements WriteHooks {
         publishedValues.forEach(value -> value.retainFor(blobs));
     }
 
+    /** Returns the broadcast and per-process values that the graph refers to. */
+    List<PublishedValue<?>> publishedValues() {
+        return List.copyOf(publishedValues);
+    }
+
     /** Returns the random number generators in the graph. */
     List<Object> generators() {
         return generators;

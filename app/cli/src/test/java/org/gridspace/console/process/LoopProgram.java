@@ -33,6 +33,7 @@ final class LoopProgram {
         KMEANS,
         RELEASED,
         DROPPED,
+        DROPPED_IN_FACTORY,
         CAPTURED
     }
 
@@ -88,7 +89,9 @@ final class LoopProgram {
 
     private static void send(GridExecutor pool, Loop loop, double[] weights) {
         Supplier<double[]> current = loop == Loop.CAPTURED ? () -> weights : pool.broadcast(weights);
-        List<Double> read = pool.map(List.of(0, 1), i -> current.get()[i]).toList();
+        Supplier<double[]> used =
+                loop == Loop.DROPPED_IN_FACTORY ? pool.perProcess(() -> Arrays.copyOf(current.get(), 2)) : current;
+        List<Double> read = pool.map(List.of(0, 1), i -> used.get()[i]).toList();
         if (!read.equals(List.of(weights[0], weights[1]))) {
             throw new IllegalStateException("a task has read other weights");
         }

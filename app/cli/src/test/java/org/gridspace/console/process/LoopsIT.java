@@ -74,7 +74,7 @@ class LoopsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RELEASED", "DROPPED", "CAPTURED"})
+    @EnumSource(names = {"RELEASED", "DROPPED", "DROPPED_IN_FACTORY", "CAPTURED"})
     void loop_withALargeValuePerRound_keepsFewOnDiskAndNoneAfterTheJob(Loop loop) throws Exception {
         Job job = grid.startJob(List.of(), LoopProgram.class, loop.name());
         job.await("started");

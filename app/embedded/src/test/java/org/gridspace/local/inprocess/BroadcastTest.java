@@ -208,6 +208,19 @@ class BroadcastTest {
     }
 
     @Test
+    void release_valueInAPerProcessFactory_isNotKeptByTheFactory() {
+        Supplier<String> text = pool.broadcast("text");
+        Supplier<Integer> length = pool.perProcess(() -> text.get().length());
+        assertThat(pool.submit(() -> length.get()).join()).isEqualTo(4);
+
+        pool.release(text);
+
+        assertThatThrownBy(() -> pool.submit(() -> length.get()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("released");
+    }
+
+    @Test
     void release_otherSuppliers_areRefused() {
         try (GridExecutor other = grid.executor("other")) {
             for (Supplier<?> supplier : List.<Supplier<?>>of(() -> 1, other.broadcast(1), pool.perProcess(() -> 1))) {
