@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.gridspace.viewer.diagnosis.WaitDiagnosis;
+import org.gridspace.viewer.timeline.Advice;
 import org.gridspace.viewer.timeline.WorkCounts;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,8 @@ public record JobSummary(
 
     /**
      * Merges advice, most important first, into this job's statements. Advice takes the first place unless the job cannot
-     * proceed, because faster tasks do not help a job that is waiting.
+     * proceed, because faster tasks do not help a job that is waiting, or unless the job has failed and the advice does not
+     * say why.
      */
     public JobSummary withAdvice(List<JobVerdict> advice) {
         if (advice.isEmpty()) {
@@ -91,7 +93,9 @@ public record JobSummary(
         boolean isBlocked = !state.equals(OVER)
                 && verdict.needsAttention()
                 && !verdict.cause().equals(JobVerdict.WAITING);
-        all.add(isBlocked ? 0 : all.size(), verdict);
+        boolean hasFailed = verdict.cause().equals(JobVerdict.FAILED)
+                && !advice.get(0).cause().equals(Advice.FAILING_MACHINE);
+        all.add(isBlocked || hasFailed ? 0 : all.size(), verdict);
         return with(all.get(0), all.subList(1, all.size()), leftMillis);
     }
 

@@ -215,6 +215,18 @@ class JobExplainerTest {
         assertThat(blocked.notes()).containsExactly(ADVICE);
     }
 
+    @Test
+    void advice_jobHasFailed_comesAfterTheFailure() {
+        var status = new JobStatus("render", "", 1, 2, true, 10, 9, 1, 0, 17, 1, null);
+        var ended =
+                new JobFindings(UUID.randomUUID(), null, status, JobSummary.OVER, 1, 1, -1, 0, false, 0, false, false);
+
+        JobSummary advised = first(List.of(worker()), ended).withAdvice(List.of(ADVICE));
+
+        assertThat(advised.verdict().cause()).isEqualTo(JobVerdict.FAILED);
+        assertThat(advised.notes()).containsExactly(ADVICE);
+    }
+
     private String causeOfEnded(int returned, int failed, int cancelled) {
         var status = new JobStatus("render", "", 1, 2, true, 10, returned, failed, cancelled, 17, 1, null);
         return verdict(new JobFindings(
