@@ -10,10 +10,19 @@ import org.gridspace.travel.batch.PackedValues;
  * @param bytesEach the estimated serialized size of one element
  * @param maxBatch the most elements that one batch may take from this slice
  * @param failures the number of failed attempts with these elements
+ * @param failedAt the ID of the worker on which the last of these attempts has failed, or empty
  * @param origin the number of the slice of the source that had all the values, counted from 0
  */
 record ElementSlice(
-        long index, PackedValues all, int offset, int count, long bytesEach, int maxBatch, int failures, long origin) {
+        long index,
+        PackedValues all,
+        int offset,
+        int count,
+        long bytesEach,
+        int maxBatch,
+        int failures,
+        String failedAt,
+        long origin) {
     /** Identifies the slice among those whose results count. The parts of the source's slices have negative numbers. */
     long number() {
         return count == all.size() ? origin : ~index;
@@ -32,15 +41,15 @@ record ElementSlice(
     ElementSlice part(int from, int to) {
         return to - from == count
                 ? this
-                : new ElementSlice(index + from, all, offset + from, to - from, bytesEach, maxBatch, 0, origin);
+                : new ElementSlice(index + from, all, offset + from, to - from, bytesEach, maxBatch, 0, "", origin);
     }
 
     ElementSlice inBatchesOf(int most) {
-        return new ElementSlice(index, all, offset, count, bytesEach, most, failures, origin);
+        return new ElementSlice(index, all, offset, count, bytesEach, most, failures, failedAt, origin);
     }
 
-    ElementSlice afterFailures(int attempts) {
-        return new ElementSlice(index, all, offset, count, bytesEach, maxBatch, attempts, origin);
+    ElementSlice afterFailures(int attempts, String worker) {
+        return new ElementSlice(index, all, offset, count, bytesEach, maxBatch, attempts, worker, origin);
     }
 
     /** Returns the element at the given position in the source. */

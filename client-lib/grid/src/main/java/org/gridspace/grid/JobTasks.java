@@ -256,6 +256,11 @@ final class JobTasks {
         }
 
         @Override
+        public String failedAt() {
+            return submitted.future().failedAt();
+        }
+
+        @Override
         public int maxRetries() {
             return submitted.future().maxRetries();
         }

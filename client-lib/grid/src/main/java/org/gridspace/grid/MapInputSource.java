@@ -82,6 +82,7 @@ final class MapInputSource {
         }
         int size = elements.values().size();
         read += size;
-        return new ElementSlice(read - size, elements.values(), 0, size, elements.bytesEach(), size, 0, nextNumber++);
+        return new ElementSlice(
+                read - size, elements.values(), 0, size, elements.bytesEach(), size, 0, "", nextNumber++);
     }
 }

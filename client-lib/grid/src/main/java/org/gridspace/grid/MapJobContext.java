@@ -50,15 +50,17 @@ record MapJobContext(
     interface Submitter {
         /**
          * @param maxRetries the most times that the task may be retried, whatever the job's options allow
+         * @param failedAt the ID of a worker to avoid, because the elements have failed there, or empty
          * @param streams returns the stream for each of the batch's random number generators
          */
-        GridFuture<@Nullable Object> submit(MapBatch batch, int maxRetries, ToLongFunction<Object> streams);
+        GridFuture<@Nullable Object> submit(
+                MapBatch batch, int maxRetries, String failedAt, ToLongFunction<Object> streams);
     }
 
     /** Returns a target that needs nothing but the public methods of the executor. */
     static MapJobContext of(GridExecutor pool) {
         return new MapJobContext(
-                (batch, maxRetries, streams) -> pool.submit(batch),
+                (batch, maxRetries, failedAt, streams) -> pool.submit(batch),
                 Scheduling.STANDARD,
                 StatusLine.onStandardError(),
                 false);

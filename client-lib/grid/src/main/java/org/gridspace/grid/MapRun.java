@@ -65,6 +65,7 @@ final class MapRun implements AutoCloseable {
     private long totalRanNanos;
     private int deaths;
     private boolean isTotalKnown;
+    private boolean isComplete;
     private long waitedAtNanos = System.nanoTime();
     private long reportedAtNanos = waitedAtNanos - ProgressReporter.PERIOD_NANOS;
 
@@ -133,6 +134,7 @@ final class MapRun implements AutoCloseable {
             throw unchecked(failure);
         }
         sizer.onMappingFinished(done, totalRanNanos);
+        isComplete = true;
         progress.report(done, done);
     }
 
@@ -296,6 +298,7 @@ final class MapRun implements AutoCloseable {
                 .submit(
                         batch,
                         isSingle ? retries - slice.failures() : 0,
+                        slice.failedAt(),
                         generators.streamsOf(slice, isAdaptive() && slice.number() >= 0));
         long bytesEach = slice.bytesEach() + (plan.delivery().isStream() ? resultBytesEach : 0);
         running.add(slice, reducer != null, future, slice.count() * bytesEach, submittedNanos);
@@ -340,14 +343,14 @@ final class MapRun implements AutoCloseable {
         List<Part> failed =
                 reply.parts().stream().filter(part -> part.failure() != null).toList();
         failed.forEach(part -> exceptions.merge(part.index(), 1, Integer::sum));
-        if (!failed.isEmpty() && repeatWhole(slice, retries)) {
+        if (!failed.isEmpty() && repeatWhole(batch, retries)) {
             return;
         }
         source.putBack(slice.part(reply.count(), slice.count()));
         for (Part part : reply.parts()) {
             int thrown = exceptions.getOrDefault(part.index(), 0);
             if (part.failure() != null && thrown <= retries) {
-                source.putBack(slice.element(part.index()).afterFailures(thrown));
+                source.putBack(slice.element(part.index()).afterFailures(thrown, batch.worker()));
             } else {
                 finish(part, batch.resultBytes() / reply.parts().size());
             }
@@ -356,12 +359,13 @@ final class MapRun implements AutoCloseable {
     }
 
     /** Repeats a failed batch whose parts would draw other random numbers. Returns whether it has done so. */
-    private boolean repeatWhole(ElementSlice slice, int maxRepetitions) {
+    private boolean repeatWhole(Finished batch, int maxRepetitions) {
+        ElementSlice slice = batch.slice();
         boolean repeats = slice.number() >= 0
                 && slice.failures() < maxRepetitions
                 && generators.mayBeShared(slice.count() == source.total());
         if (repeats) {
-            source.putBack(slice.afterFailures(slice.failures() + 1));
+            source.putBack(slice.afterFailures(slice.failures() + 1, batch.worker()));
         }
         return repeats;
     }
@@ -382,7 +386,7 @@ final class MapRun implements AutoCloseable {
             return;
         } else if (slice.count() > 1) {
             sizer.onFailed(slice.count(), System.nanoTime());
-            if (!repeatWhole(slice, Math.max(1, target.scheduling().retries()))) {
+            if (!repeatWhole(batch, Math.max(1, target.scheduling().retries()))) {
                 generators.onSplit(failure);
                 split(slice);
             }
@@ -421,7 +425,11 @@ final class MapRun implements AutoCloseable {
     public void close() {
         counters.end();
         running.cancel();
-        progress.close();
+        if (isComplete && failedCount == 0) {
+            progress.close();
+        } else {
+            progress.stop(done, source.total(), failedCount);
+        }
         reader.close();
     }
 }

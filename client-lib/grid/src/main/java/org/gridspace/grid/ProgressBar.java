@@ -88,6 +88,18 @@ public final class ProgressBar {
         }
     }
 
+    /** Closes the bar of work that has failures or will not be completed. */
+    synchronized void stop(Progress last, long failed) {
+        latest = null;
+        if (shown != null || last.done() > 0) {
+            String end = percent(last) == 100 ? "in " : "stopped after ";
+            show(
+                    line(last, (failed == 0 ? "" : count(failed) + " failed  ") + end + time(last.elapsed())),
+                    last.elapsed());
+        }
+        close();
+    }
+
     private boolean isNew(Progress progress) {
         return shown == null
                 ? progress.done() > 0
@@ -96,7 +108,10 @@ public final class ProgressBar {
 
     private void show(Progress progress) {
         shown = progress;
-        show(line(progress), progress.elapsed());
+        String time = percent(progress) == 100
+                ? "in " + time(progress.elapsed())
+                : progress.timeLeft().map(left -> time(left) + " left").orElse("");
+        show(line(progress, time), progress.elapsed());
     }
 
     private void show(String line, Duration elapsed) {
@@ -113,7 +128,7 @@ public final class ProgressBar {
         return total == 0 ? 0 : (int) Math.min(100, 100.0 * progress.done() / total);
     }
 
-    private String line(Progress progress) {
+    private String line(Progress progress, String state) {
         List<String> parts = new ArrayList<>();
         if (progress.total().isPresent()) {
             int filled = WIDTH * percent(progress) / 100;
@@ -125,10 +140,8 @@ public final class ProgressBar {
         if (progress.perSecond() > 0) {
             parts.add(rate(progress.perSecond()));
         }
-        if (percent(progress) == 100) {
-            parts.add("in " + time(progress.elapsed()));
-        } else {
-            progress.timeLeft().ifPresent(left -> parts.add(time(left) + " left"));
+        if (!state.isEmpty()) {
+            parts.add(state);
         }
         if (progress.workers() > 0) {
             parts.add(progress.workers() + (progress.workers() == 1 ? " worker" : " workers"));

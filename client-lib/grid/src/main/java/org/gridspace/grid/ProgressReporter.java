@@ -84,6 +84,15 @@ final class ProgressReporter implements UploadMonitor.Listener {
         }
     }
 
+    /** Closes this reporter for work that has failures or will not be completed, and lets the bar say so. */
+    synchronized void stop(long done, long total, long failed) {
+        if (!isClosed && bar != null) {
+            bar.stop(meter.measure(done, total, System.nanoTime()), failed);
+            isClosed = true;
+        }
+        close();
+    }
+
     /** Ends the bar's line, and ignores all further reports. */
     synchronized void close() {
         if (!isClosed && bar != null) {

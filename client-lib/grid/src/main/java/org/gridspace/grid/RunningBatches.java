@@ -40,6 +40,11 @@ final class RunningBatches {
             return finishedNanos - submittedNanos;
         }
 
+        /** Returns the ID of the worker that has answered, or an empty string. */
+        String worker() {
+            return future.worker().orElse("");
+        }
+
         /** Returns the serialized size of the result, or 0 if it is unknown. */
         long resultBytes() {
             return future instanceof TaskFuture<?> task ? task.resultBytes() : 0;

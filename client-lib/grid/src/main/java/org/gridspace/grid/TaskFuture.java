@@ -50,7 +50,8 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
     private volatile @Nullable Throwable failure;
     private volatile boolean local;
     private volatile boolean isAwaited;
-    private int maxRetries = Integer.MAX_VALUE; // set before the task is submitted
+    private int maxRetries = Integer.MAX_VALUE; // set before the task is submitted, as is the next field
+    private String failedAt = "";
 
     private long resultBytes; // set before the future is completed, as is the next field
     private @Nullable String resultKind;
@@ -178,10 +179,15 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         return this;
     }
 
-    /** Limits the retries of the task below what the job allows. Returns this future. */
-    TaskFuture<V> withMaxRetries(int most) {
+    /** Limits the retries of the task below what the job allows, and names a worker to avoid. Returns this future. */
+    TaskFuture<V> withRetries(int most, String avoidedWorker) {
         maxRetries = most;
+        failedAt = avoidedWorker;
         return this;
+    }
+
+    String failedAt() {
+        return failedAt;
     }
 
     int maxRetries() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class MapBatchResultTest {
     private final ElementSlice slice =
-            new ElementSlice(0, PackedValues.ofArray(new long[] {0, 1, 2, 3, 4}), 0, 5, 8, 5, 0, 0);
+            new ElementSlice(0, PackedValues.ofArray(new long[] {0, 1, 2, 3, 4}), 0, 5, 8, 5, 0, "", 0);
 
     private MapBatchResult run(GridFunction<Long, ?> function, int options, long limitNanos) throws Exception {
         Object result = new MapBatch(function, null, slice.values(), options, limitNanos).call();

@@ -90,6 +90,20 @@ class ProgressBarTest {
     }
 
     @Test
+    void stop_afterAFailure_namesItAndNoTimeLeft() {
+        var bar = new ProgressBar(line, false, "x");
+
+        bar.update(meter.measure(1, 10, SECOND));
+        bar.stop(meter.measure(4, 10, 2 * SECOND), 1);
+
+        assertThat(text.toString().lines())
+                .singleElement()
+                .asString()
+                .contains("4 of 10", "1 failed", "stopped after 2 s")
+                .doesNotContain("left");
+    }
+
+    @Test
     void update_nothingToDo_printsNothing() {
         var bar = new ProgressBar(line, false, "x");
 

@@ -44,6 +44,11 @@ public interface DispatchedTask {
         return Integer.MAX_VALUE;
     }
 
+    /** Returns the ID of the worker on which an earlier batch with the task's elements has failed, or an empty string. */
+    default String failedAt() {
+        return "";
+    }
+
     /** Returns whether the task's future is done, for example because it was cancelled. */
     boolean isDone();
 

@@ -10,7 +10,7 @@ package org.gridspace.grid.dispatch;
 record TaskRunRequest(DispatchedTask task, int retry, String failedAt, boolean isRerun) {
     /** Creates the order for a task that has not run yet. */
     TaskRunRequest(DispatchedTask task) {
-        this(task, 0, "", false);
+        this(task, 0, task.failedAt(), false);
     }
 
     int number() {
@@ -18,6 +18,6 @@ record TaskRunRequest(DispatchedTask task, int retry, String failedAt, boolean i
     }
 
     boolean isFirst() {
-        return retry == 0 && !isRerun;
+        return retry == 0 && !isRerun && failedAt.isEmpty();
     }
 }
