@@ -78,9 +78,10 @@ class PreviousGossipIT {
             assertThat(current.awaitRegistered(LONG)).isTrue();
             await().atMost(LONG).until(() -> caller.members().size() == 2);
 
-            assertThat(network.gossip().members())
-                    .extracting(member -> member.info().name())
-                    .containsExactly("current", "previous");
+            await().atMost(LONG)
+                    .untilAsserted(() -> assertThat(network.gossip().members())
+                            .extracting(member -> member.info().name())
+                            .containsExactly("current", "previous"));
             assertThat(previous.members()).hasSize(2);
         }
     }

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LargeValueRegistry implements AutoCloseable {
     private static final int MAX_VALUES = 256;
-
     private static final int MAX_SIGHTINGS = 4096;
 
     /** A value is forgotten when this many later tasks have brought new values, unless it has been used meanwhile. */
@@ -147,7 +146,6 @@ public final class LargeValueRegistry implements AutoCloseable {
             return null;
         }
         entry.usedAtNanos = System.nanoTime();
-
         entry.usage.record();
         return value;
     }
@@ -194,7 +192,6 @@ public final class LargeValueRegistry implements AutoCloseable {
         var value = new LargeValue(root, snapshot, blobs);
         var entry = new Entry(value, blobs, usageOf(root), bytes);
         entry.usage.record();
-
         for (Entry other = entries.putIfAbsent(entry.key, entry);
                 other != null;
                 other = entries.putIfAbsent(entry.key, entry)) {
@@ -226,7 +223,6 @@ public final class LargeValueRegistry implements AutoCloseable {
                 .toList();
         long bytes = 0;
         int count = 0;
-
         for (Use use : newestFirst) {
             Entry entry = use.entry();
             LargeValue value = entry.get();

@@ -255,7 +255,7 @@ class CapturedValuesIT {
 
     static IntStream cacheSizes() {
         return IntStream.of(
-                        constant("code.LargeValueRegistry", "MAX_VALUES_USED_ONCE"),
+                        constant("code.LargeValueRegistry", "MAX_IDLE_GENERATIONS"),
                         constant("code.LargeValueRegistry", "MAX_VALUES"),
                         constant("travel.value.LargeValueCopyCache", "MAX_KEPT"))
                 .distinct()
@@ -265,16 +265,17 @@ class CapturedValuesIT {
     @ParameterizedTest
     @MethodSource("cacheSizes")
     void submit_asManyValuesAsACacheHoldsOrMore_behaveAsOnThreads(int count) throws Exception {
-        int uses = count > 2 * constant("code.LargeValueRegistry", "MAX_VALUES_USED_ONCE") ? 2 : 1;
+        // Values stay in the registry only once they have been used in turn.
+        int rounds = count > 2 * constant("code.LargeValueRegistry", "MAX_IDLE_GENERATIONS") ? 2 : 1;
         List<Twins> values = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int columns = WriteHooks.LARGE_BYTES / Long.BYTES + i;
             values.add(Twins.of(() -> ChangingValues.matrix(1, columns)));
-            for (int use = 0; use < uses; use++) {
-                submit("value " + i, FIRST_STATIC, values.get(i), null);
-            }
         }
-        for (int i : new int[] {count - 1, 0, 1, 2, 3, count - 2}) {
+        for (int i = 0; i < rounds * count; i++) {
+            submit("value " + i % count, FIRST_STATIC, values.get(i % count), null);
+        }
+        for (int i : new int[] {count - 1, 0, 1, 2, 3 % count, count - 2}) {
             submit("value " + i + " again", FIRST_STATIC, values.get(i), null);
             values.get(i).toggle(place());
             submit("value " + i + " changed", FIRST_STATIC, values.get(i), null);
