@@ -1,9 +1,9 @@
 package org.gridspace.tracker;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.gridspace.disk.ExclusiveFileLock;
+import org.gridspace.disk.PrivateFiles;
 
 /**
  * A tracker's data directory, which is locked against other trackers while it is open. Confined to the thread that
@@ -25,7 +25,7 @@ final class DataDirectory implements AutoCloseable {
      */
     static DataDirectory open(Path directory) throws IOException {
         try {
-            Files.createDirectories(directory);
+            PrivateFiles.createDirectory(directory);
             ExclusiveFileLock claim =
                     ExclusiveFileLock.tryAcquire(directory.resolve("lock")).orElse(null);
             if (claim != null) {

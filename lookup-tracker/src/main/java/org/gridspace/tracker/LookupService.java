@@ -149,7 +149,10 @@ final class LookupService implements EmbeddedRegistrar.Administered {
         entries.put(REGGIE + "unicastDiscoveryHost", host);
         entries.put(REGGIE + "initialMemberGroups", config.groups().toArray(String[]::new));
         entries.put(
-                REGGIE + "multicastInterfaces", hasIpv4(nic) ? new NetworkInterface[] {nic} : new NetworkInterface[0]);
+                REGGIE + "multicastInterfaces",
+                hasIpv4(nic) && !config.identity().isPrivate()
+                        ? new NetworkInterface[] {nic}
+                        : new NetworkInterface[0]);
         entries.put(REGGIE + "multicastAnnouncementInterval", ANNOUNCEMENT_MILLIS);
         entries.put(
                 REGGIE + "discoveryManager",

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gridspace.discovery.LocalHttp;
 import org.gridspace.keys.CertificateService;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ final class TrackerPort implements AutoCloseable {
     final @Nullable MemberCredentials keys;
     final @Nullable CertificateService desk;
 
+    private final Identity identity;
     private final InetAddress host;
     private final Runnable stopWatchingRevocations;
     private volatile Channel listening;
@@ -46,18 +48,16 @@ final class TrackerPort implements AutoCloseable {
     /**
      * Binds the port. No connection is accepted before {@link #serve}.
      *
-     * @param keys the credentials for TLS, or null in a grid without credentials
+     * @param identity the identity with which connections are accepted
      * @param desk the certificate authority, or null if it is not on this machine
      * @throws java.net.BindException if the port is in use; the message names the host and the port
      */
     TrackerPort(
-            InetAddress host,
-            int port,
-            @Nullable MemberCredentials keys,
-            @Nullable CertificateService desk,
-            ConnectionLimits limits)
+            InetAddress host, int port, Identity identity, @Nullable CertificateService desk, ConnectionLimits limits)
             throws IOException {
         this.host = host;
+        this.identity = identity;
+        MemberCredentials keys = identity.credentials();
         this.keys = keys;
         this.desk = desk;
         connections = new Connections(limits);
@@ -132,8 +132,8 @@ final class TrackerPort implements AutoCloseable {
     }
 
     private void accept(Channel channel) {
-        if (channel.remoteAddress() == null) {
-            channel.close(); // the client has already gone
+        if (channel.remoteAddress() == null || identity.excludes(channel.localAddress(), channel.remoteAddress())) {
+            channel.close(); // the client has already gone, or is not admitted
             return;
         }
         Connections.Connection connection = connections.add(channel);

@@ -99,11 +99,7 @@ public final class TrackerServer implements AutoCloseable {
         Deque<CloseAction> closeActions = new ArrayDeque<>();
         try {
             var port = new TrackerPort(
-                    InetAddress.getByName(config.host()),
-                    config.port(),
-                    config.identity().credentials(),
-                    desk,
-                    limits);
+                    InetAddress.getByName(config.host()), config.port(), config.identity(), desk, limits);
             closeActions.push(port::close);
             return start(config, port, topics, closeActions);
         } catch (IOException | RuntimeException e) {

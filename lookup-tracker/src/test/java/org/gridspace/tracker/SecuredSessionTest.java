@@ -183,7 +183,7 @@ class SecuredSessionTest {
         var keys = authority.own();
         InetAddress host = InetAddress.getByName(GridNetwork.LOOPBACK);
         var gate = new Semaphore(0);
-        try (var port = new TrackerPort(host, 0, keys, null, ConnectionLimits.DEFAULT);
+        try (var port = new TrackerPort(host, 0, Identity.of(keys), null, ConnectionLimits.DEFAULT);
                 var stranger = new Socket(host, port.port())) {
             port.threads.handshakes.execute(gate::acquireUninterruptibly);
             port.threads.handshakes.execute(gate::acquireUninterruptibly);

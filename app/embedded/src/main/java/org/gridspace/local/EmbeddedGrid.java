@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * A complete grid owned by this process. The space runs in this process, and one worker process runs the tasks. Each
  * slot of the worker uses a separate sandbox process.
  *
- * <p>The grid is bound to the loopback interface. It has no tracker until {@link #uri} or {@link #network} is called.
+ * <p>The grid is bound to the loopback interface, and admits only the Unix user of this process. It has no tracker until {@link #uri} or {@link #network} is called.
  * If the worker process dies, it is replaced. Closing the grid stops all of its parts, except that a {@link LocalConsole}
  * may keep the space. The worker process also exits when this process exits, for whatever reason.
  *
@@ -139,7 +139,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
                 false,
                 null,
                 ParticipantAddressStore.none(),
-                identity);
+                identity.asPrivate());
         try {
             return SpaceServer.start(config);
         } catch (IOException e) {
@@ -148,7 +148,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
     }
 
     /**
-     * Returns the address that other programs on this machine can pass to {@link Grid#connect}.
+     * Returns the address that this user's other programs on this machine can pass to {@link Grid#connect}.
      *
      * @throws GridUnavailable if the grid's tracker, which the first call starts, cannot be started
      */
@@ -179,7 +179,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
             throw new GridUnavailable("the embedded grid is closed");
         }
         try {
-            OnDemandTracker started = OnDemandTracker.start(space, identity);
+            OnDemandTracker started = OnDemandTracker.start(space, identity.asPrivate());
             Runnable listWorker = () -> {
                 synchronized (trackerLock) {
                     started.list(worker.members());

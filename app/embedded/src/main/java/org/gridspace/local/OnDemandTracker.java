@@ -1,6 +1,8 @@
 package org.gridspace.local;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +11,10 @@ import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.disk.Os;
 import org.gridspace.job.WorkerProxy;
 import org.gridspace.keys.Identity;
+import org.gridspace.keys.SocketOwners;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.tracker.TrackerConfig;
@@ -19,10 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a tracker through which other programs and tools can find the space and the worker of an embedded grid. The grid
- * itself needs no tracker, so the tracker is started only when its address is requested. The tracker has its own
- * discovery group, so that unrelated workers cannot find it by multicast. Thread-safe.
+ * itself needs no tracker, so the tracker is started only when its address is requested. Its identity is private, so
+ * it admits only this user and uses no multicast. Thread-safe.
  */
 final class OnDemandTracker implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(OnDemandTracker.class.getName());
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
 
     private final TrackerServer tracker;
@@ -47,6 +52,12 @@ final class OnDemandTracker implements AutoCloseable {
             var network = new GridNetwork(List.of(tracker.address()), groups, GridNetwork.LOOPBACK, false, identity);
             SpaceHost host = SpaceHost.adopt(space, network);
             started.commit();
+            if (!SocketOwners.areKnown()) {
+                LOG.log(
+                        Level.WARNING,
+                        "All users of this machine can connect to the temporary grid, because " + Os.describe()
+                                + " does not tell who owns a connection");
+            }
             return new OnDemandTracker(tracker, network, host);
         }
     }

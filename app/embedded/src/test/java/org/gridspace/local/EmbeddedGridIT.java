@@ -14,6 +14,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.gridspace.client.Held;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GridSearch;
@@ -23,6 +27,9 @@ import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.TaskResultEntry;
 import org.junit.jupiter.api.Test;
 
 class EmbeddedGridIT {
@@ -55,6 +62,30 @@ class EmbeddedGridIT {
         await().atMost(Duration.ofSeconds(5))
                 .until(() ->
                         during.stream().noneMatch(pid -> ProcessHandle.of(pid).isPresent()));
+    }
+
+    @Test
+    void local_resultWithoutAProof_failsTheTaskInsteadOfBeingDelivered() throws Exception {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(1);
+                GridExecutor pool = grid.executor("squares");
+                SpaceClient other = SpaceClient.connect(((RemoteSpace) grid.space()).address())) {
+            grid.ready().get();
+            String worker = Long.toString(grid.workers().get(0).pid());
+            assertThat(new ProcessBuilder("kill", "-STOP", worker).start().waitFor())
+                    .isZero();
+            Future<Long> square = pool.submit(new Square(3, 1));
+            Held<QueuedTaskEntry> held = other.takeHeld(new QueuedTaskEntry(), 60_000, 60_000)
+                    .future()
+                    .get()
+                    .orElseThrow();
+            var forged = TaskResultEntry.of(held.entry(), ResultEntry.Kind.RETURNED);
+            forged.value = TaskOutcomeSerializer.of(1_000L);
+            held.commit(List.of(forged), 60_000).get();
+            assertThat(new ProcessBuilder("kill", "-CONT", worker).start().waitFor())
+                    .isZero();
+
+            assertThatThrownBy(square::get).hasMessageContaining("an untrusted worker has returned a result");
+        }
     }
 
     @Test

@@ -62,8 +62,7 @@ public class BoundServerSocketFactory extends ServerSocketFactory {
     /** Creates an unbound socket. All other factory methods delegate to this one. */
     @Override
     public ServerSocket createServerSocket() throws IOException {
-        MemberCredentials keys = identity.credentials();
-        return keys == null ? new ServerSocket() : new MemberServerSocket(keys, null);
+        return new MemberServerSocket(identity, null);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.gridspace.discovery.Gossip.TrackerAvailability;
+import org.gridspace.vocabulary.HostPort;
 
 /**
  * Runs the exchanges that a {@link GossipPlan} calls for while no tracker answers, and keeps the contacts of
@@ -121,8 +122,7 @@ final class GossipScheduler implements AutoCloseable {
     private void exchange(GossipEndpoint endpoint) {
         boolean hasAnswered = false;
         try {
-            if (endpoint.gridTag().isEmpty()
-                    || TrackerHints.mayCall(endpoint.place().host(), network)) {
+            if (endpoint.gridTag().isEmpty() || mayCall(endpoint.place())) {
                 gossip.exchange(endpoint, network.identity(), null);
                 hasAnswered = true;
             }
@@ -132,6 +132,12 @@ final class GossipScheduler implements AutoCloseable {
             plan.ended(endpoint, hasAnswered);
             calling.remove(endpoint);
         }
+    }
+
+    private boolean mayCall(HostPort member) {
+        return TrackerHints.mayCall(member.host(), network)
+                && (TrackerHints.isChosen(network)
+                        || !TrackerHints.isOfAnotherUser(member.host(), member.port(), network));
     }
 
     private void execute(Runnable task) {

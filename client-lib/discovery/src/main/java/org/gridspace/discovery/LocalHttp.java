@@ -190,6 +190,9 @@ public final class LocalHttp implements AutoCloseable {
 
     private void answer(HttpExchange exchange) {
         try (exchange) {
+            if (identity.excludes(exchange.getLocalAddress(), exchange.getRemoteAddress())) {
+                return; // closing the exchange without a response closes the connection
+            }
             String method = exchange.getRequestMethod();
             Page page = pages.get(exchange.getRequestURI().getPath());
             String refusal = refusal(exchange);

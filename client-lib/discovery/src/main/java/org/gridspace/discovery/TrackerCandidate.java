@@ -38,6 +38,7 @@ final class TrackerCandidate {
     private long silentSinceNanos;
     private boolean silent;
     private boolean warned;
+    private boolean warnedOfUser;
     private @Nullable TrackerProbe probe;
     private Runnable user = () -> {};
 
@@ -99,6 +100,17 @@ final class TrackerCandidate {
                     "No tracker answers at {0}; still trying ({1}); see `gridspace doctor`",
                     address,
                     problem);
+        }
+    }
+
+    /** Says once that this tracker is ignored because it belongs to another Unix user. */
+    void reportAnotherUser() {
+        if (!warnedOfUser) {
+            warnedOfUser = true;
+            LOG.log(
+                    Level.WARNING,
+                    "Ignoring the tracker at {0}, which belongs to another user of this machine. To join that grid, whose users can then read your tasks, give its address: --tracker {0} or jini://{0}",
+                    address);
         }
     }
 }

@@ -367,6 +367,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         TrackerProbe probe;
         GridNetwork own;
         boolean isOnTrial;
+        boolean mustBeOwn;
         boolean isFirst;
         boolean isAlone;
         synchronized (this) {
@@ -376,11 +377,14 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
             candidate.isBeingChecked = true;
             own = network;
             isOnTrial = candidate.isLearned() && candidate.answer == null;
+            mustBeOwn = candidate.answer == null && !candidate.given && !(isOnTrial && TrackerHints.isChosen(own));
             isFirst = !candidate.hasProbe();
             isAlone = found.isEmpty();
             probe = candidate.probe(scope, own.identity(), () -> schedule(candidate, 0));
         }
-        boolean mayCall = !isOnTrial || TrackerHints.mayCall(candidate.address.host(), own);
+        boolean isOfAnotherUser =
+                mustBeOwn && TrackerHints.isOfAnotherUser(candidate.address.host(), candidate.address.port(), own);
+        boolean mayCall = !isOfAnotherUser && (!isOnTrial || TrackerHints.mayCall(candidate.address.host(), own));
         TrackerProbe.Result result = mayCall
                 ? probe.ask(isFirst, isAlone, () -> note(candidate, TrackerStatus.THERE))
                 : TrackerProbe.Result.failure(TrackerStatus.REFUSED, "the address may not be used");
@@ -390,6 +394,9 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
             candidate.isBeingChecked = false;
             if (closed || candidates.get(candidate.address) != candidate) {
                 return;
+            }
+            if (isOfAnotherUser && !isOnTrial) {
+                candidate.reportAnotherUser();
             }
             isForeign |= answer != null && isSecondAddress(candidate, answer);
             adopt(candidate, result, isForeign);

@@ -1,6 +1,7 @@
 package org.gridspace.discovery;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.keys.SocketOwners;
 
 /**
  * Extracts tracker addresses from the registrations of members, and decides whether a tracker that is known only from
@@ -66,6 +68,23 @@ final class TrackerHints {
                         && !info.attributes().containsKey(NodeCard.ATTRIBUTE))
                 .map(MemberInfo::id)
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns whether another Unix user listens at an address, and a process without credentials must therefore not join
+     * it unasked. Declaring the network insecure counts as asking.
+     */
+    static boolean isOfAnotherUser(String host, int port, GridNetwork network) {
+        return !network.identity().isMember()
+                && !network.insecureNetwork()
+                && SocketOwners.ofListener(new InetSocketAddress(host, port))
+                        .filter(user -> !SocketOwners.isThisUser(user))
+                        .isPresent();
+    }
+
+    /** Returns whether the user has named a tracker or a member, and so has chosen the grid that it belongs to. */
+    static boolean isChosen(GridNetwork network) {
+        return !network.trackers().isEmpty() || !network.gossip().peers().isEmpty();
     }
 
     /** Returns whether two trackers that list the given spaces belong to different grids. */

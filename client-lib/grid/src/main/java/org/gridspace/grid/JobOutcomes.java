@@ -44,7 +44,7 @@ final class JobOutcomes implements JobTasks.Outcomes {
             TaskFuture<?> printsTo,
             TaskFuture<?> into,
             Runnable then) {
-        if (trusted.isRequired()
+        if (trusted.needsProof()
                 && !isTrusted
                 && !ResultEntry.Kind.CANCELLED.toString().equals(result.kind)) {
             discard(result);

@@ -19,6 +19,7 @@ final class TrustedWorkers {
     private final Owner owner;
     private final @Nullable JobKey key;
     private final boolean isInProcess;
+    private final boolean isOwnGrid;
 
     /** @throws IllegalArgumentException if the options cannot be honored, because workers cannot prove who they are */
     TrustedWorkers(GridContext grid, UUID job, JobTrust options) {
@@ -27,6 +28,7 @@ final class TrustedWorkers {
         this.owner = Owner.of(credentials, grid.ownerId());
         this.key = JobKey.derive(job, credentials, grid.secret());
         this.isInProcess = grid.workerMonitor() == null;
+        this.isOwnGrid = grid.shippingMode() == ProgramTravel.LOCAL && key != null;
         if (credentials == null && !options.owners().isEmpty() && grid.shippingMode() == ProgramTravel.STORED) {
             throw new IllegalArgumentException("the job trusts the owners " + options.owners()
                     + ", but owners can prove who they are only in a secured grid; see `gridspace keys init`");
@@ -55,6 +57,11 @@ final class TrustedWorkers {
     /** Returns whether only trusted workers may run the job's tasks. */
     boolean isRequired() {
         return options.trustedWorkersOnly() && !isInProcess;
+    }
+
+    /** Returns whether every result needs a proof, as it also does in a grid that the program has started for itself. */
+    boolean needsProof() {
+        return isRequired() || isOwnGrid;
     }
 
     /** Returns whether the job trusts the workers of an owner. */

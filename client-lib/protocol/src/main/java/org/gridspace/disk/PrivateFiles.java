@@ -1,6 +1,7 @@
 package org.gridspace.disk;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -54,5 +55,33 @@ public final class PrivateFiles {
             Files.write(temporary, bytes, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             Os.setMode(temporary, mode);
         });
+    }
+
+    /**
+     * Creates a directory that only this user can enter. If it exists already and all users can enter it, logs a warning
+     * and leaves it as it is. Missing parents get the usual permissions.
+     */
+    public static Path createDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory.toAbsolutePath().resolveSibling(""));
+            Files.createDirectories(directory, Os.mode(directory, "rwx------"));
+        } else if (isOpenToAll(directory.toRealPath())) {
+            System.getLogger(PrivateFiles.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "Other users of this machine can read the data in " + directory
+                                    + "; to prevent that, run: chmod 700 " + directory);
+        }
+        return directory;
+    }
+
+    /** Returns whether all users can enter a directory and each of its ancestors. */
+    static boolean isOpenToAll(Path directory) throws IOException {
+        for (Path each = directory; each != null; each = each.getParent()) {
+            if (Os.hasAtMostPermissions(each, "rwxrwxrw-")) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -99,7 +99,8 @@ public final class UserFolder {
         return temporary.resolve("gridspace-home-" + user()).toAbsolutePath();
     }
 
-    static String user() {
+    /** Returns the user ID of this process, or the name of its user where there are no IDs. */
+    public static String user() {
         try {
             return String.valueOf(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
         } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {

@@ -1,29 +1,33 @@
 package org.gridspace.keys;
 
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.time.Clock;
 import java.util.Objects;
+import java.util.Optional;
 import org.gridspace.failure.PolicyDenied;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The party that opens or accepts connections: a member of a secured grid, or {@link #ANONYMOUS}. Every client and
  * service is given its identity, so one process can act as several members. Two identities are equal if they have the
- * same key in the same directory. Immutable.
+ * same key in the same directory, and both or neither are private. Immutable.
  */
 public final class Identity {
     /** The identity in a grid without credentials. Its connections are not encrypted. */
-    public static final Identity ANONYMOUS = new Identity(null);
+    public static final Identity ANONYMOUS = new Identity(null, false);
 
     private final @Nullable MemberCredentials credentials;
     private final @Nullable Key key;
+    private final boolean isPrivate;
     private final int hash;
 
     private record Key(Path directory, PublicKey memberKey, PublicKey authorityKey) {}
 
-    private Identity(@Nullable MemberCredentials credentials) {
+    private Identity(@Nullable MemberCredentials credentials, boolean isPrivate) {
+        this.isPrivate = isPrivate;
         this.credentials = credentials;
         this.key = credentials == null
                 ? null
@@ -36,7 +40,7 @@ public final class Identity {
 
     /** Returns the identity of the member that has the given credentials. */
     public static Identity of(MemberCredentials credentials) {
-        return new Identity(Objects.requireNonNull(credentials));
+        return new Identity(Objects.requireNonNull(credentials), false);
     }
 
     /**
@@ -67,9 +71,32 @@ public final class Identity {
         return credentials != null;
     }
 
+    /** Returns this identity for servers that admit only the Unix user of this process, whatever credentials others have. */
+    public Identity asPrivate() {
+        return new Identity(credentials, true);
+    }
+
+    /** Returns whether servers with this identity admit only the Unix user of this process. */
+    public boolean isPrivate() {
+        return isPrivate;
+    }
+
+    /**
+     * Returns whether a server must close a connection that it has accepted, without reading from it. That is so if
+     * this identity is private and the client is not known to be this user, on a system that knows who owns a socket.
+     */
+    public boolean excludes(@Nullable SocketAddress local, @Nullable SocketAddress remote) {
+        if (!isPrivate) {
+            return false;
+        }
+        Optional<String> user = SocketOwners.ofClient(local, remote);
+        return user.isPresent() ? !SocketOwners.isThisUser(user.get()) : SocketOwners.areKnown();
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
-        return this == other || other instanceof Identity that && Objects.equals(key, that.key);
+        return this == other
+                || other instanceof Identity that && Objects.equals(key, that.key) && isPrivate == that.isPrivate;
     }
 
     @Override

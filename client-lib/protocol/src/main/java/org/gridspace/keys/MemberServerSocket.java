@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A server socket that returns only connections from authenticated members, after their TLS handshake. Without
- * credentials it is a plain server socket. Each handshake runs on its own thread. If too many are pending, the oldest
+ * credentials it is a plain server socket, unless its identity is private. Each handshake runs on its own thread. If too many are pending, the oldest
  * is dropped, so that idle connections cannot lock out other clients. Thread-safe.
  */
 public class MemberServerSocket extends ServerSocket {
@@ -30,7 +30,7 @@ public class MemberServerSocket extends ServerSocket {
     private static final int DRAIN_TIMEOUT_MILLIS = 1_000;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final @Nullable MemberCredentials keys;
+    private final Identity identity;
     private final @Nullable CertificateService desk;
     /** Sockets with a handshake in progress, oldest first. Guarded by itself. */
     private final Set<Socket> handshaking = new LinkedHashSet<>();
@@ -45,14 +45,14 @@ public class MemberServerSocket extends ServerSocket {
      *
      * @param desk handles join and renewal requests; null if this process does not have the certificate authority
      */
-    public MemberServerSocket(@Nullable MemberCredentials keys, @Nullable CertificateService desk) throws IOException {
-        this.keys = keys;
+    public MemberServerSocket(Identity identity, @Nullable CertificateService desk) throws IOException {
+        this.identity = identity;
         this.desk = desk;
     }
 
     /** Creates a server socket with the given identity and binds it. Port 0 selects a free port. */
     public static MemberServerSocket at(String host, int port, Identity identity) throws IOException {
-        var server = new MemberServerSocket(identity.credentials(), null);
+        var server = new MemberServerSocket(identity, null);
         try {
             server.bind(new InetSocketAddress(host, port));
             return server;
@@ -64,9 +64,13 @@ public class MemberServerSocket extends ServerSocket {
 
     @Override
     public Socket accept() throws IOException {
-        MemberCredentials credentials = keys;
+        MemberCredentials credentials = identity.credentials();
         if (credentials == null) {
-            return super.accept();
+            Socket socket = super.accept();
+            while (closeIfExcluded(socket)) {
+                socket = super.accept();
+            }
+            return socket;
         }
         synchronized (handshaking) {
             if (!isOpened) {
@@ -86,6 +90,14 @@ public class MemberServerSocket extends ServerSocket {
         }
     }
 
+    private boolean closeIfExcluded(Socket socket) {
+        boolean isExcluded = identity.excludes(socket.getLocalSocketAddress(), socket.getRemoteSocketAddress());
+        if (isExcluded) {
+            Sockets.closeQuietly(socket);
+        }
+        return isExcluded;
+    }
+
     private void start(Runnable task) {
         DaemonThreads.start("gridspace-door-" + getLocalPort(), task);
     }
@@ -98,6 +110,9 @@ public class MemberServerSocket extends ServerSocket {
             } catch (IOException | SecurityException e) {
                 LOG.log(Level.DEBUG, "cannot accept a connection from a member of the grid", e);
                 LockSupport.parkNanos(PAUSE_NANOS); // for example, too many open files
+                continue;
+            }
+            if (closeIfExcluded(socket)) {
                 continue;
             }
             synchronized (handshaking) {

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.gridspace.console.output.Json;
 import org.gridspace.disk.AtomicFiles;
+import org.gridspace.disk.Os;
 import org.gridspace.job.OwnerSecret;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,8 @@ final class BackgroundRunRegistry {
 
     /** Returns the output file for a run. Creates the directory and deletes expired files first. */
     Path outputOf(UUID id) throws IOException {
-        Files.createDirectories(folder);
+        Files.createDirectories(folder, Os.mode(folder, "rwx------"));
+        Os.setMode(folder, "rwx------"); // earlier releases left it open
         try (Stream<Path> files = Files.list(folder)) {
             for (Path old : files.toList()) {
                 FileTime changed = Files.getLastModifiedTime(old);

@@ -18,6 +18,8 @@ import org.gridspace.console.process.FatalErrorHandler;
 import org.gridspace.discovery.LocalHttp;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.UserFolder;
+import org.gridspace.keys.CredentialsDirectory;
+import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,6 +84,12 @@ public final class NodeCommand extends BaseCommand {
         FatalErrorHandler.install("node");
         LocalHttp.dropSlow();
         BindOptions.warnIf(isInsecure, err());
+        if (!isInsecure
+                && ProcessCredentials.folder()
+                        .filter(CredentialsDirectory::hasCredentials)
+                        .isEmpty()) {
+            BindOptions.warnOfLocalUsers("node", err());
+        }
         try (NodeLock claim = files.claim();
                 CloseOnShutdown<Node> node = CloseOnShutdown.withZeroExitCode(new Node(files, source, command()))) {
             if (exitOnEof) {

@@ -114,7 +114,7 @@ public final class SpaceCommand extends BaseCommand {
                 ? null
                 : UsageErrors.checking("--relay", Relay::place).apply(relay);
         GridNetwork grid = network.network();
-        network.warnIfInsecure(err());
+        network.warnIfOpen("space", grid.identity(), err());
         ServiceStartupChecks.requireNotRevoked(grid);
         MemberCredentials keys = grid.identity().credentials();
         if (via != null && (keys == null || !keys.member().serves())) {

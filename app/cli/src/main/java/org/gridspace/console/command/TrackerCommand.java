@@ -86,7 +86,7 @@ public final class TrackerCommand extends BaseCommand {
                 data,
                 network.groups(),
                 network.insecureNetwork()));
-        network.warnIfInsecure(err());
+        network.warnIfOpen("tracker", config.identity(), err());
         MemberCredentials keys = config.identity().credentials();
         List<TrackerAddress> others = trackers.stream()
                 .map(UsageErrors.checking("--tracker", TrackerAddress::parse))

@@ -268,6 +268,10 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
         if (preface == null) {
             preface = ClientPreface.read(bytes);
             if (preface.commonVersion(loop.service().version()) == 0) {
+                if (loop.registry().isPrivate()) {
+                    drop("the client supports no protocol version of this private space");
+                    return false;
+                }
                 greet(0);
                 throw new WireFormatException("the client supports only protocol versions " + preface.lowestVersion()
                         + " to " + preface.highestVersion());
@@ -275,7 +279,10 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
             return true;
         }
         SpaceEventLoop wanted = loop.registry().find(ClientPreface.readSpace(bytes));
-        if (wanted != null && wanted != loop) {
+        if (wanted == null && loop.registry().isPrivate()) { // the only guard where the owner of a socket is unknown
+            drop("the client does not know the ID of this private space");
+            return false;
+        } else if (wanted != null && wanted != loop) {
             moveTo(wanted);
             return false;
         }

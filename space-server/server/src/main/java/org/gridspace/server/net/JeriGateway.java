@@ -97,7 +97,7 @@ public final class JeriGateway {
 
         @Override
         public ServerSocket createServerSocket() throws IOException {
-            return identity().isMember() ? new ForwardedOnlyServerSocket() : new ServerSocket();
+            return identity().isMember() ? new ForwardedOnlyServerSocket() : super.createServerSocket();
         }
 
         @Override

@@ -17,20 +17,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class SpaceRegistry {
     private final ChunkService chunkService;
-    private final @Nullable MemberCredentials keys;
+    private final Identity identity;
     private final JeriGateway jeriGateway;
     private final Map<UUID, SpaceEventLoop> loops = new ConcurrentHashMap<>();
 
     SpaceRegistry(ChunkService chunkService, Identity identity) {
         this.chunkService = chunkService;
-        this.keys = identity.credentials();
+        this.identity = identity;
         this.jeriGateway = new JeriGateway(identity);
     }
 
     /** Returns the member that this host runs as, or null in a grid without credentials. */
     @Nullable
     Member member() {
+        MemberCredentials keys = identity.credentials();
         return keys == null ? null : keys.member();
+    }
+
+    /** Returns whether a client must know the ID of a space, which is then a secret, to get any answer. */
+    boolean isPrivate() {
+        return identity.isPrivate();
     }
 
     ChunkService chunkService() {

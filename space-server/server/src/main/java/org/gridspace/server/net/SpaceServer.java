@@ -224,6 +224,10 @@ public final class SpaceServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
+                        if (config.identity().excludes(channel.localAddress(), channel.remoteAddress())) {
+                            channel.close();
+                            return;
+                        }
                         accepted.add(channel);
                         SpaceEventLoop space = Objects.requireNonNull(loop.get());
                         if (authenticator == null) {

@@ -27,7 +27,7 @@ final class DeferredAcceptSocketFactory extends BoundServerSocketFactory {
 
     @Override
     public ServerSocket createServerSocket() throws IOException {
-        var socket = new MemberServerSocket(identity().credentials(), null) {
+        var socket = new MemberServerSocket(identity(), null) {
             @Override
             public Socket accept() throws IOException {
                 try {

@@ -24,6 +24,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.MemberServerSocket;
 import org.gridspace.keys.Pem;
@@ -134,7 +135,7 @@ class CertificateProfileTest {
         MemberCredentials ada = grid.member("ada", Role.USER);
         assertThatThrownBy(() -> connectLikeABrowser(ada)).isInstanceOf(SSLHandshakeException.class);
 
-        try (var tracker = new MemberServerSocket(grid.admin(), grid.authority())) {
+        try (var tracker = new MemberServerSocket(Identity.of(grid.admin()), grid.authority())) {
             tracker.bind(new InetSocketAddress("127.0.0.1", 0), 16);
             DaemonThreads.start("tracker", () -> Sockets.acceptAll(tracker, Sockets::closeQuietly));
             ada.folder().tracker(new HostPort("127.0.0.1", tracker.getLocalPort()));

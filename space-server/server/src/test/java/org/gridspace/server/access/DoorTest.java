@@ -20,6 +20,7 @@ import org.gridspace.keys.Attestation;
 import org.gridspace.keys.AuthResponse;
 import org.gridspace.keys.CertificateService;
 import org.gridspace.keys.CredentialsDirectory;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.JoinProtocol;
 import org.gridspace.keys.JoinToken;
 import org.gridspace.keys.Member;
@@ -63,7 +64,7 @@ class DoorTest {
 
     /** Starts a server that sends one byte to each client that it admits. */
     private HostPort door(MemberCredentials keys, CertificateService desk) throws IOException {
-        var door = new MemberServerSocket(keys, desk);
+        var door = new MemberServerSocket(Identity.of(keys), desk);
         open.add(door);
         door.bind(new InetSocketAddress("127.0.0.1", 0), 1024);
         new Thread(() -> {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.net.BindException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.entry.EntryType;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.contract.Bag;
 import org.gridspace.server.contract.Note;
 import org.gridspace.server.log.DirectLog;
@@ -67,6 +69,31 @@ class SpaceServerTest {
                 .hasMessageContaining("127.0.0.1:" + port);
         server.close();
         servers.add(SpaceServer.start(same));
+    }
+
+    @Test
+    void privateSpace_clientWithoutItsId_getsNoByte() throws Exception {
+        var config = new SpaceServerConfig("local", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard());
+        SpaceServer server = SpaceServer.start(config.as(Identity.ANONYMOUS.asPrivate()));
+        servers.add(server);
+
+        for (ClientPreface preface : List.of(
+                ClientPreface.current(),
+                ClientPreface.forChunks(false),
+                new ClientPreface(999, 999, WireLimits.FRAME_BYTES))) {
+            var out = new WireWriter(64);
+            preface.write(out);
+            ClientPreface.writeSpace(UUID.randomUUID(), out);
+            try (var socket = new Socket("127.0.0.1", server.address().port())) {
+                socket.getOutputStream().write(out.toByteArray());
+                assertThat(socket.getInputStream().readAllBytes())
+                        .as("%s", preface)
+                        .isEmpty();
+            }
+        }
+        try (var client = new RawClient(server.address()).greet()) {
+            assertThat(client.version()).isEqualTo(WireLimits.OLDEST_VERSION);
+        }
     }
 
     @Test

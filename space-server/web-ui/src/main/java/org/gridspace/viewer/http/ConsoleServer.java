@@ -64,33 +64,8 @@ public final class ConsoleServer implements AutoCloseable {
             Identity identity,
             @Nullable MetricsToken metricsToken)
             throws IOException {
-        return start(host, port, spaceDirectory, identity.credentials(), metricsToken, false);
-    }
-
-    /**
-     * Starts a server for one user. It listens on loopback, is not announced to the grid, and shows data only to
-     * browsers that have opened {@link #unlockedUri}.
-     *
-     * @param port the preferred port; a free port is used if it is 0 or unavailable
-     * @param spaceDirectory the spaces to show; closed together with this server
-     */
-    public static ConsoleServer startPrivate(int port, SpaceDirectory spaceDirectory) throws IOException {
-        try {
-            return start(GridNetwork.LOOPBACK, port, spaceDirectory, null, null, true);
-        } catch (BindException e) {
-            return start(GridNetwork.LOOPBACK, 0, spaceDirectory, null, null, true);
-        }
-    }
-
-    private static ConsoleServer start(
-            String host,
-            int port,
-            SpaceDirectory spaceDirectory,
-            @Nullable MemberCredentials keys,
-            @Nullable MetricsToken metricsToken,
-            boolean isPrivate)
-            throws IOException {
-        var listener = new HttpListener("gridspace-console", host, port, keys);
+        MemberCredentials keys = identity.credentials();
+        var listener = new HttpListener("gridspace-console", host, port, identity);
         URI uri = listener.uri();
         var workers = new ScheduledThreadPoolExecutor(WORKERS, new DefaultThreadFactory("gridspace-console-ask", true));
         workers.setRemoveOnCancelPolicy(true);
@@ -100,7 +75,7 @@ public final class ConsoleServer implements AutoCloseable {
         var api = new ConsoleApi(publisher, timelines);
         var resources = new StaticResources();
         var authenticator = new ConsoleAuthenticator(
-                uri, names(GridNetwork.advertised(host), uri.getPort()), keys, isPrivate, Clock.systemUTC());
+                uri, names(GridNetwork.advertised(host), uri.getPort()), keys, identity.isPrivate(), Clock.systemUTC());
         var metrics = new MetricsRoute(
                 new ScrapeAuthenticator(keys, metricsToken, host, listener.requiresTls()),
                 (scrape, who) -> GridMetrics.report(
@@ -112,6 +87,22 @@ public final class ConsoleServer implements AutoCloseable {
             spaceDirectory.announce(keys.member().name(), uri.getAuthority(), Map.of());
         }
         return new ConsoleServer(listener, workers, publisher, authenticator);
+    }
+
+    /**
+     * Starts a server for one user. It listens on loopback, is not announced to the grid, and shows data only to
+     * browsers that have opened {@link #unlockedUri}.
+     *
+     * @param port the preferred port; a free port is used if it is 0 or unavailable
+     * @param spaceDirectory the spaces to show; closed together with this server
+     */
+    public static ConsoleServer startPrivate(int port, SpaceDirectory spaceDirectory) throws IOException {
+        Identity identity = Identity.ANONYMOUS.asPrivate();
+        try {
+            return start(GridNetwork.LOOPBACK, port, spaceDirectory, identity);
+        } catch (BindException e) {
+            return start(GridNetwork.LOOPBACK, 0, spaceDirectory, identity);
+        }
     }
 
     private static Set<String> names(String host, int port) {

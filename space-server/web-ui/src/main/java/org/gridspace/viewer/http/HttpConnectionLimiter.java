@@ -52,9 +52,9 @@ final class HttpConnectionLimiter {
     }
 
     void receive(Channel channel, Function<HttpMessage, @Nullable BrowserLogin> logins) {
+        count(channel, "", MAX_ANONYMOUS_CONNECTIONS);
+        channel.closeFuture().addListener(closed -> forget(channel));
         if (keys != null) {
-            count(channel, "", MAX_ANONYMOUS_CONNECTIONS);
-            channel.closeFuture().addListener(closed -> forget(channel));
             channel.pipeline().addLast(new TlsDetector(keys));
         }
         channel.pipeline()
@@ -62,9 +62,7 @@ final class HttpConnectionLimiter {
                 .addLast(new HttpServerCodec(new HttpDecoderConfig()
                         .setMaxInitialLineLength(MAX_REQUEST_LINE)
                         .setMaxHeaderSize(isRemotelyReachable ? MAX_REMOTE_HEADER_BYTES : MAX_HEADER_BYTES)))
-                .addLast(new LimitedRequestAggregator(request -> keys == null
-                        ? LimitedRequestAggregator.MAX_BODY_BYTES
-                        : admit(channel, logins.apply(request))));
+                .addLast(new LimitedRequestAggregator(request -> admit(channel, logins.apply(request))));
     }
 
     /** Counts a connection for its member and returns the maximum size of its request body in bytes. */

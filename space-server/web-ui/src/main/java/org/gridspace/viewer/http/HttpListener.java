@@ -29,7 +29,9 @@ import java.util.function.Supplier;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
+import org.gridspace.keys.SocketOwners;
 import org.jspecify.annotations.Nullable;
 
 /** Listens on an HTTP port, and owns its connections and their thread. Thread-safe. */
@@ -40,6 +42,7 @@ final class HttpListener implements AutoCloseable {
 
     private final CompletableFuture<Consumer<Channel>> setUp = new CompletableFuture<>();
     private final boolean requiresTls;
+    private final boolean isPrivate;
     private final HttpConnectionLimiter limiter;
     private final EventLoopGroup group;
     private final ChannelGroup connections;
@@ -50,10 +53,12 @@ final class HttpListener implements AutoCloseable {
      * Binds a port. No connection is accepted before {@link #accept}.
      *
      * @param port the port, or 0 for any free port
-     * @param keys the credentials for TLS, or null in a grid without credentials
+     * @param identity provides the credentials for TLS; if it is private, other Unix users cannot connect
      * @throws BindException if the port is in use; the message names it
      */
-    HttpListener(String threadName, String host, int port, @Nullable MemberCredentials keys) throws IOException {
+    HttpListener(String threadName, String host, int port, Identity identity) throws IOException {
+        MemberCredentials keys = identity.credentials();
+        isPrivate = identity.isPrivate();
         InetAddress address = InetAddress.getByName(host);
         requiresTls = keys != null && !address.isLoopbackAddress();
         limiter = new HttpConnectionLimiter(keys, requiresTls);
@@ -92,11 +97,22 @@ final class HttpListener implements AutoCloseable {
      */
     void accept(Function<HttpMessage, @Nullable BrowserLogin> logins, Supplier<HttpRequestHandler> handlers) {
         setUp.complete(channel -> {
+            if (isPrivate && isOfAnotherUser(channel)) {
+                channel.close();
+                return;
+            }
             connections.add(channel);
             limiter.receive(channel, logins);
             channel.pipeline().addLast(new FlowControlHandler()).addLast(handlers.get());
         });
         group.next().execute(() -> listening.config().setAutoRead(true));
+    }
+
+    /** Returns false for root and for unknown peers, such as the port forwarder of WSL, which still need the key. */
+    private static boolean isOfAnotherUser(Channel channel) {
+        return SocketOwners.ofClient(channel.localAddress(), channel.remoteAddress())
+                .filter(user -> !SocketOwners.isThisUser(user) && !user.equals(SocketOwners.ROOT))
+                .isPresent();
     }
 
     /** Returns whether clients must use TLS, which is the case with credentials on any address but loopback. */

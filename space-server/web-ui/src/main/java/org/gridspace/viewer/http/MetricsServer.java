@@ -45,7 +45,7 @@ public final class MetricsServer implements AutoCloseable {
     public static MetricsServer start(
             String host, int port, Identity identity, @Nullable MetricsToken token, Source source) throws IOException {
         MemberCredentials keys = identity.credentials();
-        var listener = new HttpListener("gridspace-metrics", host, port, keys);
+        var listener = new HttpListener("gridspace-metrics", host, port, identity);
         var server = new MetricsServer(listener);
         var route = new MetricsRoute(
                 new ScrapeAuthenticator(keys, token, host, listener.requiresTls()),

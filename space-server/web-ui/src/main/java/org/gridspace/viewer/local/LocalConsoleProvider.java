@@ -17,7 +17,7 @@ public final class LocalConsoleProvider implements ConsoleProvider {
     @Override
     public Started start(int port, SpaceAddress space, Identity identity, Supplier<List<MemberInfo>> workers)
             throws IOException {
-        // No tracker is used, because it would tell every user of the machine where the space is.
+
         MemberDirectory members =
                 () -> workers.get().stream().map(GridWorker::of).toList();
         ConsoleServer server = ConsoleServer.startPrivate(port, new SingleSpaceDirectory(space, identity, members));

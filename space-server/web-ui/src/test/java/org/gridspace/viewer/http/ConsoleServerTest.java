@@ -235,6 +235,17 @@ class ConsoleServerTest {
     }
 
     @Test
+    void bodyWithoutLogin_overFourKibibytes_isRefusedBeforeItIsRead() throws Exception {
+        assertThat(send(
+                        "POST /api/unlock HTTP/1.1",
+                        "Host: " + host,
+                        "Content-Type: application/json",
+                        "Content-Length: 4097",
+                        "\r\n"))
+                .startsWith("HTTP/1.1 413");
+    }
+
+    @Test
     void key_unlocksThisBrowserOnly() throws Exception {
         String key = console.unlockedUri().getFragment().substring(2);
         assertThat(post("/api/unlock", "{\"key\": \"0123\"}")).startsWith("HTTP/1.1 403");

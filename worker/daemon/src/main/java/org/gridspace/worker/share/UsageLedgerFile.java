@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.ExclusiveFileLock;
+import org.gridspace.disk.Os;
 import org.gridspace.job.Share;
 
 /**
@@ -31,7 +32,7 @@ public final class UsageLedgerFile implements AutoCloseable {
 
     /** Locks a file and loads its content into the ledger. Malformed lines are skipped. */
     public static UsageLedgerFile open(Path folder, UsageLedger ledger) throws IOException {
-        Files.createDirectories(folder);
+        Files.createDirectories(folder, Os.mode(folder, "rwx------"));
         for (int number = 0; ; number++) {
             Optional<ExclusiveFileLock> claim = ExclusiveFileLock.tryAcquire(folder.resolve(number + ".lock"));
             if (claim.isPresent()) {

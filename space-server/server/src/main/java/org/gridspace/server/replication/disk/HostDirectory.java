@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.disk.ExclusiveFileLock;
+import org.gridspace.disk.PrivateFiles;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.vocabulary.HostPort;
 
@@ -120,7 +121,7 @@ public final class HostDirectory implements AutoCloseable {
      * @throws IOException if another process uses it; the message names that process
      */
     public static HostDirectory lockAndOpen(Path directory) throws IOException {
-        Files.createDirectories(directory);
+        PrivateFiles.createDirectory(directory);
         Path lock = directory.resolve("lock");
         ExclusiveFileLock claim = ExclusiveFileLock.tryAcquire(lock).orElse(null);
         if (claim == null) {
