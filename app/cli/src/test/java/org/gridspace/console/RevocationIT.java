@@ -9,7 +9,6 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.UUID;
 import org.gridspace.client.HeapCalls;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
@@ -17,8 +16,6 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridHandle;
 import org.gridspace.grid.JobOptions;
-import org.gridspace.job.AnnouncementEntry;
-import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobIds;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.JobKeyEntry;
@@ -35,10 +32,9 @@ import org.gridspace.task.heap.Cell;
 import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.travel.TaskDataKey;
+import org.gridspace.worker.JobDescriptor;
 import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
-import org.gridspace.worker.legacy.LegacyProtocol;
-import org.gridspace.worker.protocol.CurrentProtocol;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -207,32 +203,19 @@ class RevocationIT {
                 .client();
         MemberCredentials stranger = otherUser.client().credentials();
         for (MemberCredentials signer : Arrays.asList(null, revoked.credentials(), stranger)) {
-            assertThat(isOwnCurrentJob(worker, signer)).isFalse();
-            assertThat(isOwnLegacyJob(worker, signer)).isFalse();
+            assertThat(isOwnJob(worker, signer)).isFalse();
         }
         MemberCredentials remaining = space(program).client().credentials();
-        assertThat(isOwnCurrentJob(worker, remaining)).isTrue();
-        assertThat(isOwnLegacyJob(worker, remaining)).isTrue();
+        assertThat(isOwnJob(worker, remaining)).isTrue();
     }
 
-    private boolean isOwnCurrentJob(SpaceClient worker, MemberCredentials signer) throws Exception {
+    private boolean isOwnJob(SpaceClient worker, MemberCredentials signer) throws Exception {
         var job = new JobSpecEntry();
         job.job = JobIds.create(otherUser.client().credentials());
         job.owner = secret.owner();
         job.keyId = JobKey.derive(job.job, null, secret).id();
         job.proof = secret.proof(job);
         job.attestation = Owner.attest(signer, job.statement());
-        return new CurrentProtocol(worker, job.job, job, secret).isOwn();
-    }
-
-    @SuppressWarnings("deprecation") // the previous release's entries are under test
-    private boolean isOwnLegacyJob(SpaceClient worker, MemberCredentials signer) throws Exception {
-        JobEntry job = JobEntry.template(UUID.randomUUID());
-        job.owner = secret.owner();
-        job.proof = secret.proof(job);
-        AnnouncementEntry announcement = AnnouncementEntry.template(job.job);
-        announcement.attestation = Owner.attest(signer, AnnouncementEntry.words(job));
-        otherUser.client().write(announcement, WAIT_MILLIS).get();
-        return LegacyProtocol.open(worker, job.job, job, secret).get().isOwn();
+        return new JobDescriptor(worker, job.job, job, secret).isOwn();
     }
 }

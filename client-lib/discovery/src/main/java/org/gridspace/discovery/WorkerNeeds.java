@@ -45,7 +45,7 @@ public record WorkerNeeds(
     public enum Purpose {
         /** To run tasks. */
         TASKS,
-        /** To run the tasks of a master of the previous release, which lenders may not do. */
+        /** To run the tasks of an obsolete master, which hosts of the previous release still announce. No worker fits. */
         LEGACY_TASKS,
         /** To collect credits, which only a worker of the {@code user} that is not a lender does. */
         CREDITS

@@ -6,7 +6,6 @@ import java.net.UnknownHostException;
 import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -158,8 +157,6 @@ final class ConnectedGrid implements HostedGrid {
                     ConnectedGrid::secret,
                     new TrackerWorkerDirectory(network),
                     ProgramTravel.STORED);
-            Objects.requireNonNull(grid.session.workerMonitor())
-                    .checkReleases(TrackerWorkerDirectory.through(search.discovery()));
             grid.revocations = RevocationWatcher.start(network);
             return grid;
         } catch (InterruptedException e) {

@@ -93,7 +93,8 @@ final class JobEntryWriter {
     void prepare(PackedTask task, LongConsumer onBegun) {
         synchronized (sendLock) {
             if (spec == null) {
-                List<InputEntry> stored = inputs.store(options.inputs());
+                List<InputEntry> stored = warnings.whileSending(
+                        () -> inputs.store(options.inputs(), PrivateFolders.ofUser(), trusted.needsProof()));
                 watchWorkers(task);
                 createInputList(stored);
                 spec = jobEntry(task, stored);
@@ -259,11 +260,7 @@ final class JobEntryWriter {
     private void watchWorkers(PackedTask first) {
         WorkerAvailabilityMonitor monitor = session.workerMonitor();
         boolean needsLevel = options.sandbox() != SandboxDemand.PROCESS && first.java() <= QueuedTaskEntry.OLDEST_JAVA;
-        if (monitor != null
-                && (options.scheduling().isGranted()
-                        || needsLevel
-                        || trusted.isRequired()
-                        || monitor.hadOnlyOldWorkers())) {
+        if (monitor != null && (options.scheduling().isGranted() || needsLevel || trusted.isRequired())) {
             monitor.needed(name, WorkerRequirement.of(options, session.ownerId(), trusted));
         }
     }

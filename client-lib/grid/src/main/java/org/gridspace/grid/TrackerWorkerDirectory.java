@@ -32,13 +32,8 @@ record TrackerWorkerDirectory(GridNetwork network) implements WorkerDirectory {
     public void poll(Consumer<WorkerDirectory> poller) throws InterruptedException {
         try (GridDiscovery discovery = GridDiscovery.open(network)) {
             discovery.awaitTracker(TRACKER_TIMEOUT);
-            poller.accept(through(discovery));
+            poller.accept(query -> descriptions(discovery.members(query)));
         }
-    }
-
-    /** Returns a directory that asks through a discovery, for as long as the discovery is open. */
-    static WorkerDirectory through(GridDiscovery discovery) {
-        return query -> descriptions(discovery.members(query));
     }
 
     private static List<MemberInfo> descriptions(List<FoundMember> members) {

@@ -36,7 +36,6 @@ final class WorkerAvailabilityMonitor {
     private final boolean areWorkersLocal;
     private final Set<Requirement> watched = ConcurrentHashMap.newKeySet();
 
-    private volatile boolean hadOnlyOldWorkers;
     private List<MemberInfo> recent = List.of(); // guarded by this, as are the next two fields
     private boolean isRecentComplete;
     private long recentAtNanos = System.nanoTime() - RECENT_NANOS;
@@ -63,19 +62,6 @@ final class WorkerAvailabilityMonitor {
     /** Starts checking for a worker with the given Java feature version and at least the given sandbox level. */
     void needed(String job, int java, SandboxDemand sandbox) {
         needed(job, new JavaVersionRequirement(java, sandbox, owner));
-    }
-
-    /** Records whether the workers that the grid has when the program connects can take its tasks. */
-    void checkReleases(WorkerDirectory connected) {
-        Predicate<List<MemberInfo>> hasCurrent =
-                workers -> workers.stream().map(MemberInfo::attributes).anyMatch(WorkerRequirement::isCurrent);
-        List<MemberInfo> workers = connected.sufficient(hasCurrent);
-        hadOnlyOldWorkers = !workers.isEmpty() && !hasCurrent.test(workers);
-    }
-
-    /** Returns whether the grid had workers when the program connected, and none of them could take its tasks. */
-    boolean hadOnlyOldWorkers() {
-        return hadOnlyOldWorkers;
     }
 
     /** Returns whether the grid has a suitable worker. A negative answer is at most two seconds old. */

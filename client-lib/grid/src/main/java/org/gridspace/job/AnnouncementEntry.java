@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Announces a job's owner, priority and requirements to workers. It is written before the job's {@link JobEntry}. In a
  * template, null fields match any value.
  *
- * @deprecated Only masters of the previous release use this class; see {@link JobSpecEntry}.
+ * @deprecated Only early releases use this class; see {@link JobSpecEntry}.
  */
 @Deprecated
 @Internal

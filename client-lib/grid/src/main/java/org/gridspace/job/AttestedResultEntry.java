@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A result that its worker has signed. Used for quorums in a grid with credentials.
  *
- * @deprecated Only masters of the previous release use this class; see {@link TaskResultEntry}.
+ * @deprecated Only early releases use this class; see {@link TaskResultEntry}.
  */
 @Deprecated
 @Internal

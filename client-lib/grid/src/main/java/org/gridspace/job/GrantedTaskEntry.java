@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A task that its master has assigned to one worker. Its {@link #java} value is in a range that workers never use when
  * they pull tasks. In a template, null fields match any value.
  *
- * @deprecated Only masters of the previous release use this class; see {@link QueuedTaskEntry}.
+ * @deprecated Only early releases use this class; see {@link QueuedTaskEntry}.
  */
 @Deprecated
 @Internal

@@ -42,7 +42,7 @@ public final class JobIds {
         return new UUID(high, hash >>> 2 | Long.MIN_VALUE); // the two highest bits are the UUID variant
     }
 
-    /** Returns whether an ID is bound to some owner. The IDs that programs of the previous release choose are not. */
+    /** Returns whether an ID is bound to some owner. The IDs that early releases chose are not. */
     public static boolean isBound(UUID id) {
         return id.version() == VERSION;
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The other fields are the same as in {@link TaskEntry}. This class is deliberately not a subclass, so that a worker
  * that does not understand these requirements never takes such a task. In a template, null fields match any value.
  *
- * @deprecated Only masters of the previous release use this class; see {@link QueuedTaskEntry}.
+ * @deprecated Only early releases use this class; see {@link QueuedTaskEntry}.
  */
 @Deprecated
 @Internal

@@ -9,7 +9,7 @@ import org.gridspace.travel.ResultHeader;
  * Authenticates results from the workers of a program's own user, which the program can fully trust. The proof is an
  * authentication code over the task's identity and outcome, embedded in the bytes of the result's value. Stateless.
  *
- * @deprecated Only masters of the previous release use this class; see {@link JobKey}.
+ * @deprecated Only early releases use this class; see {@link JobKey}.
  */
 @Deprecated
 @Internal

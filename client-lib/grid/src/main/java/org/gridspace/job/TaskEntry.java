@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A task that is waiting to be run by a worker. It repeats the job's owner and sandbox level because workers select
  * tasks by them: a worker that may not run untrusted tasks never takes one. In a template, null fields match any value.
  *
- * @deprecated Only masters of the previous release use this class; see {@link QueuedTaskEntry}.
+ * @deprecated Only early releases use this class; see {@link QueuedTaskEntry}.
  */
 @Deprecated
 @Internal

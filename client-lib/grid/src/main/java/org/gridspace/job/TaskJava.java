@@ -7,7 +7,7 @@ import org.gridspace.annotation.Internal;
  * program's class path. The offset is declared in this separate class so that the fields of the entry class stay
  * unchanged.
  *
- * @deprecated Only masters of the previous release use this class; see {@link QueuedTaskEntry}.
+ * @deprecated Only early releases use this class; see {@link QueuedTaskEntry}.
  */
 @Deprecated
 @Internal

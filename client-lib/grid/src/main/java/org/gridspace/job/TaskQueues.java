@@ -16,9 +16,11 @@ public final class TaskQueues {
     public static final String OFFERED = "offered";
 
     /**
-     * The queue for the subtasks of jobs whose master is of the previous release. Only the workers that have the rights
-     * to run such a job serve it.
+     * The queue that held the subtasks of obsolete masters.
+     *
+     * @deprecated No worker serves it.
      */
+    @Deprecated
     public static final String LEGACY = "legacy";
 
     /** The worker registration attribute that workers of the previous release lack, because they know no queues. */

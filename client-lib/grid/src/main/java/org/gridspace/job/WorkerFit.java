@@ -41,10 +41,10 @@ public final class WorkerFit {
 
     /** Returns whether the worker may be able to do what is needed. */
     public boolean meets(WorkerNeeds needs) {
-        if (isLender && needs.purpose() != Purpose.TASKS) {
+        if (needs.purpose() == Purpose.LEGACY_TASKS) {
             return false;
         } else if (needs.purpose() == Purpose.CREDITS) {
-            return isUser(needs);
+            return !isLender && isUser(needs);
         }
         return (needs.trusted().isEmpty() || needs.trusted().contains(owner))
                 && labels.containsAll(needs.labels())

@@ -5,7 +5,7 @@ import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of a {@link Subtask} that was submitted by a worker of the previous release. In
+ * The outcome of a {@link Subtask} that was submitted by a worker of an early release. In
  * a template, null fields match any value.
  *
  * @deprecated replaced by {@link SubtaskResultEntry}, which also names the top-level task

@@ -59,11 +59,9 @@ public record ClassPathEntry(String stored, String name) {
     }
 
     /**
-     * Returns whether this entry holds the files that were withheld from the entry before it, in the same format. A
-     * sealed entry without a key comes from the previous release, and is a jar of its own.
-     */
+     * Returns whether this entry holds the files that were withheld from the entry before it, in the same format. */
     public boolean completes(ClassPathEntry previous) {
-        return isSealed() && sealedKey().length > 0 && !previous.isSealed();
+        return isSealed() && !previous.isSealed();
     }
 
     /** Returns whether this entry is a directory, in the format of {@code FolderArchiver}. */

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  *     ship, or {@link #ANY}
  */
 public record RewrittenClasses(Map<String, Form> forms, Set<String> needed) {
-    /** The name of the list in a task's jar. Masters of the previous release write none. */
+    /** The name of the list in a task's jar.  */
     public static final String FILE = "META-INF/gridspace/rewritten-classes";
 
     /** A class that is not stripped runs its original initializer if this directory has a resource with its name. */

@@ -1,6 +1,9 @@
 package org.gridspace.travel;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.gridspace.graph.ObjectGraph;
+import org.gridspace.graph.WriteHooks;
 
 /**
  * The wire format of a task. Objects are serialized with
@@ -9,7 +12,7 @@ import java.nio.ByteBuffer;
  * @param environment the program's process-wide settings, as encoded by {@link ProgramEnvironment}; usually the same for all
  *     tasks
  * @param constant the immutable values of static fields, as an array with one four-element array per field:
- *     {@link #FIELD}; the class name prefixed with {@link #VALUE}, {@link #RECREATED} or {@link #STORED}; the field name;
+ *     {@link #FIELD}; the class name prefixed with {@link #VALUE} or {@link #RECREATED}; the field name;
  *     and the value
  * @param body an array that holds the other static fields in the same layout, followed by any
  *     {@link org.gridspace.travel.value.AttachedState}; the task; and optionally two {@code String} arrays. The first
@@ -40,15 +43,19 @@ public record TaskEnvelope(byte[] environment, byte[] constant, byte[] body, boo
     /** The start of the warning about a task that changes its copy of a value. */
     public static final String CHANGE_WARNING = "This task changes ";
 
-    /** Class name prefix, used by masters of the previous release: the value is the name of the resource that holds it. */
-    public static final char STORED = '/';
-
     private static final int MAGIC = 'G' << 24 | 'P' << 16 | 1 << 8;
     private static final int HEADER_BYTES = 3 * Integer.BYTES;
 
-    /** Returns whether a task has this format. Masters of the previous release may use Java serialization instead. */
+    /** Returns whether a task has this format.  */
     public static boolean isEnvelope(byte[] task) {
         return task.length >= HEADER_BYTES && ByteBuffer.wrap(task).getInt() >>> 8 == MAGIC >>> 8;
+    }
+
+    /** Wraps a task that needs no settings and no static fields.  */
+    public static TaskEnvelope around(Object task) throws IOException {
+        var none = new byte[0];
+        return new TaskEnvelope(
+                none, none, ObjectGraph.write(new Object[] {new Object[0], task}, WriteHooks.PLAIN), false);
     }
 
     /** Encodes the task. */
@@ -69,6 +76,9 @@ public record TaskEnvelope(byte[] environment, byte[] constant, byte[] body, boo
      * @throws IllegalArgumentException if the bytes are malformed
      */
     public static TaskEnvelope of(byte[] task) {
+        if (!isEnvelope(task)) {
+            throw new IllegalArgumentException("malformed task: it does not start with the mark of this format");
+        }
         ByteBuffer from = ByteBuffer.wrap(task);
         int mark = from.getInt();
         int first = from.getInt();

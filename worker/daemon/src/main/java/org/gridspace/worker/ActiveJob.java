@@ -97,7 +97,7 @@ final class ActiveJob {
     InputProvider.Lookup inputs(SpaceClient client, @Nullable String listHash)
             throws CodeCache.CodeUnavailableException, InterruptedException {
         if (listHash == null) {
-            return card.protocol()::otherInput;
+            return name -> CompletableFuture.completedFuture(Optional.empty());
         }
         Map.Entry<String, Map<String, InputEntry>> known = inputsByHash;
         if (known == null || !known.getKey().equals(listHash)) {

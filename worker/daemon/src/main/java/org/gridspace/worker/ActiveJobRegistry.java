@@ -5,7 +5,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.OwnerSecret;
 import org.jspecify.annotations.Nullable;
 
@@ -56,18 +56,20 @@ final class ActiveJobRegistry {
         if (at == null) {
             return Optional.empty();
         }
-        Optional<JobEntry> entry =
-                at.readIfExists(JobEntry.template(id), 0).future().get(READ_MILLIS, TimeUnit.MILLISECONDS);
-        if (entry.isEmpty()) {
+        JobEntry entry = at.readIfExists(JobEntry.template(id), 0)
+                .future()
+                .get(READ_MILLIS, TimeUnit.MILLISECONDS)
+                .orElse(null);
+        if (!(entry instanceof JobSpecEntry spec)) {
             return Optional.empty();
         }
-        JobDescriptor card = describe(at, id, entry.get()).get(READ_MILLIS, TimeUnit.MILLISECONDS);
+        JobDescriptor card = describe(at, id, spec);
         return Optional.of(jobs.compute(id, (key, now) -> now == null || now.isOver() ? new ActiveJob(card) : now));
     }
 
-    /** Returns the descriptor of the job with the given entry; see {@link JobDescriptor#of}. */
-    CompletableFuture<JobDescriptor> describe(SpaceClient at, UUID id, JobEntry entry) {
-        return JobDescriptor.of(at, id, entry, secret).thenApply(fresh -> descriptors.get(id, key -> fresh));
+    /** Returns the descriptor of the job with the given entry. */
+    JobDescriptor describe(SpaceClient at, UUID id, JobSpecEntry spec) {
+        return descriptors.get(id, key -> new JobDescriptor(at, id, spec, secret));
     }
 
     /** Checks all jobs: stops the tasks of jobs whose entry no longer exists, and forgets idle jobs. */

@@ -149,11 +149,10 @@ final class FaultReporter {
     }
 
     private static void send(SpaceClient client, JobDescriptor job, WorkerReportEntry report) {
-        client.write(job.protocol().toEntry(report), WorkerReportEntry.LEASE_MILLIS)
-                .whenComplete((lease, failure) -> {
-                    if (failure != null) {
-                        LOG.log(Level.DEBUG, "Cannot send a report to the master of job " + job.id(), failure);
-                    }
-                });
+        client.write(report, WorkerReportEntry.LEASE_MILLIS).whenComplete((lease, failure) -> {
+            if (failure != null) {
+                LOG.log(Level.DEBUG, "Cannot send a report to the master of job " + job.id(), failure);
+            }
+        });
     }
 }

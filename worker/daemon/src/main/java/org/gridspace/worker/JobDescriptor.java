@@ -1,50 +1,57 @@
 package org.gridspace.worker;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.JobKeyEntry;
+import org.gridspace.job.JobKeyExchange;
+import org.gridspace.job.JobKeyRequestEntry;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
 import org.gridspace.job.OwnerSecret;
-import org.gridspace.worker.legacy.LegacyProtocol;
-import org.gridspace.worker.protocol.CurrentProtocol;
-import org.gridspace.worker.protocol.JobProtocol;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.keys.MemberCredentials;
 import org.jspecify.annotations.Nullable;
 
-/** A worker's description of a job: its ID, its requirements and the protocol that its master uses. Thread-safe. */
-final class JobDescriptor {
+/** A worker's description of a job: its ID, its requirements, and whether the two trust each other. Thread-safe. */
+public final class JobDescriptor {
+    private final SpaceClient client;
     private final UUID id;
-    private final JobProtocol protocol;
+    private final JobSpecEntry spec;
     private final @Nullable JobNeeds needs;
+    private final @Nullable MemberCredentials credentials;
 
-    JobDescriptor(UUID id, JobProtocol protocol) {
+    /** The job's key if the master runs as the same member or user as this worker. */
+    private final @Nullable JobKey derivedKey;
+
+    private volatile @Nullable Owner owner;
+    private @Nullable CompletableFuture<Optional<JobKey>> key; // guarded by this
+
+    /** @param secret the secret of this worker's user, or null if there is none */
+    public JobDescriptor(SpaceClient client, UUID id, JobSpecEntry spec, @Nullable OwnerSecret secret) {
+        this.client = client;
         this.id = id;
-        this.protocol = protocol;
-        this.needs = protocol.spec().needs().orElse(null);
-    }
-
-    /** Describes the job with the given entry. The future fails if this worker may not read all that it needs. */
-    static CompletableFuture<JobDescriptor> of(
-            SpaceClient client, UUID id, JobEntry entry, @Nullable OwnerSecret secret) {
-        return entry instanceof JobSpecEntry spec
-                ? CompletableFuture.completedFuture(
-                        new JobDescriptor(id, new CurrentProtocol(client, id, spec, secret)))
-                : LegacyProtocol.open(client, id, entry, secret).thenApply(protocol -> new JobDescriptor(id, protocol));
+        this.spec = spec;
+        this.needs = spec.needs().orElse(null);
+        this.credentials = client.credentials();
+        JobKey derived = JobKey.derive(id, credentials, secret);
+        this.derivedKey = derived != null && derived.id().equals(spec.keyId) ? derived : null;
     }
 
     UUID id() {
         return id;
     }
 
-    JobProtocol protocol() {
-        return protocol;
-    }
-
+    /** Returns the job's description. Its content is unverified. */
     JobSpecEntry spec() {
-        return protocol.spec();
+        return spec;
     }
 
     /** Returns the job's requirements, or null unless its master assigns tasks to specific workers. */
@@ -67,6 +74,64 @@ final class JobDescriptor {
 
     /** Returns the job's owner. The first call may verify a signature. */
     Owner owner() {
-        return protocol.owner();
+        Owner known = owner;
+        if (known == null) {
+            String claimed = String.valueOf(spec.owner);
+            known = credentials != null && derivedKey != null
+                    ? Owner.of(credentials, claimed)
+                    : Owner.behind(
+                            credentials,
+                            spec.statement(),
+                            spec.attestation,
+                            new Owner(claimed, Objects.requireNonNullElse(spec.user, "somebody")));
+            owner = known;
+        }
+        return known;
+    }
+
+    /** Returns whether the job provably belongs to this worker's owner. */
+    public boolean isOwn() {
+        return derivedKey != null || credentials != null && owner().equals(Owner.of(credentials, ""));
+    }
+
+    /** Returns whether the job states that it trusts this worker. */
+    boolean trustsThisWorker() {
+        return isOwn()
+                || credentials != null && spec.trusts(credentials.member().owner());
+    }
+
+    /**
+     * Returns the job's key, or empty if the job does not trust this worker. The future fails if the master does not
+     * reply in time; the next call then asks again.
+     */
+    synchronized CompletableFuture<Optional<JobKey>> key() {
+        CompletableFuture<Optional<JobKey>> known = key;
+        if (known == null || known.isCompletedExceptionally()) {
+            known = derivedKey == null && credentials != null && trustsThisWorker()
+                    ? request(new JobKeyExchange(id, credentials))
+                    : CompletableFuture.completedFuture(Optional.ofNullable(derivedKey));
+            key = known;
+        }
+        return known;
+    }
+
+    private CompletableFuture<Optional<JobKey>> request(JobKeyExchange exchange) {
+        JobKeyRequestEntry request = exchange.request();
+        return client.write(request, JobKeyRequestEntry.LEASE_MILLIS)
+                .thenCompose(written -> client.read(JobKeyEntry.replyTo(request), JobKeyRequestEntry.LEASE_MILLIS)
+                        .future())
+                .thenApply(reply -> exchange.keyIn(
+                        reply.orElseThrow(() -> new CompletionException(
+                                new TimeoutException("the master of job " + id + " has not sent the job's key"))),
+                        String.valueOf(spec.keyId)));
+    }
+
+    /** Adds the proof and the signature to a result. {@code proving} is null unless the task is trusted. */
+    TaskResultEntry proven(TaskResultEntry result, QueuedTaskEntry task, @Nullable JobKey proving) {
+        result.proof = proving == null ? null : proving.proof(result);
+        if (spec.quorum != null && spec.quorum > 1) {
+            result.attestation = Owner.attest(credentials, result.statement(task));
+        }
+        return result;
     }
 }

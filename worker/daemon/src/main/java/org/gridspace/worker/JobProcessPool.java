@@ -28,7 +28,6 @@ import org.gridspace.travel.JvmOptionListCodec;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
 import org.gridspace.worker.peer.ChunkExchange;
-import org.gridspace.worker.protocol.JobProtocol;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxProcess;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
@@ -280,14 +279,12 @@ final class JobProcessPool implements TaskRunnerProvider {
             sandbox.restoreFiles(); // a failure here is the worker's fault, not the task's
             List<String> options = requestedOptions(jar);
             JobKey key = binding.key();
-            JobProtocol protocol = binding.job.card().protocol();
+
             long startNanos = System.nanoTime();
             ProgramClassPathFiles program = ProgramClassPathFiles.borrow(
                     binding.job.id(),
                     jar,
-                    key == null
-                            ? null
-                            : new ProgramClassPathFiles.Decryption(key.id(), bytes -> protocol.decrypt(bytes, key)),
+                    key == null ? null : key::open,
                     binding.trust.isOwn() && binding.java.admission().isProgramsOwn(),
                     inputs,
                     binding.client);

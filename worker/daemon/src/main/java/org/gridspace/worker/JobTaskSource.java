@@ -1,12 +1,12 @@
 package org.gridspace.worker;
 
 import java.util.concurrent.CompletableFuture;
-import net.jini.core.entry.Entry;
 import org.gridspace.client.Held;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.Survey;
+import org.gridspace.job.QueuedTaskEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ final class JobTaskSource {
     private final SpaceClient client;
     private final JobDescriptor job;
     private final TaskJdk java;
-    private final Query<? extends Entry> query;
+    private final Query<QueuedTaskEntry> query;
     private final boolean isOpenQueue;
     private final FairShareScheduler scheduler;
 
@@ -49,7 +49,7 @@ final class JobTaskSource {
             SpaceClient client,
             JobDescriptor job,
             TaskJdk java,
-            Query<? extends Entry> query,
+            Query<QueuedTaskEntry> query,
             boolean isOpenQueue,
             FairShareScheduler scheduler) {
         this.feed = feed;
@@ -88,11 +88,11 @@ final class JobTaskSource {
         });
     }
 
-    private void deliver(Held<? extends Entry> held, long holdMillis) {
+    private void deliver(Held<QueuedTaskEntry> held, long holdMillis) {
         synchronized (this) {
             emptyTakes = 0;
         }
-        feed.taken(new LeasedTask(feed, held, job.protocol().toTask(held.entry()), java, holdMillis));
+        feed.taken(new LeasedTask(feed, held, held.entry(), java, holdMillis));
     }
 
     private void emptied(boolean backOff) {
@@ -142,7 +142,7 @@ final class JobTaskSource {
 
     private Runnable startTake() {
         long holdMillis = feed.leasePolicy().leaseForAge(0);
-        PendingMatch<? extends Held<? extends Entry>> take = client.takeHeldBy(query, Long.MAX_VALUE, holdMillis);
+        PendingMatch<Held<QueuedTaskEntry>> take = client.takeHeldBy(query, Long.MAX_VALUE, holdMillis);
         waiting = take;
         return () -> take.future().whenComplete((found, failure) -> {
             waitEnded(failure == null && found.isPresent());

@@ -14,6 +14,7 @@ import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.Survey;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobSpecEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +89,7 @@ final class JobWatcher {
         synchronized (this) {
             boolean needsPolling = !isWatching || isTruncated || hasFailed;
             for (Map.Entry<UUID, WatchedJob> job : jobs.entrySet()) {
-                needsPolling |= job.getValue().mayRetry() | job.getValue().hasJustRetired(job.getKey());
+                needsPolling |= job.getValue().hasJustRetired(job.getKey());
             }
             refreshNanos = needsPolling ? REFRESH_NANOS : refreshNanos;
             long sinceNanos = System.nanoTime() - readAtNanos;
@@ -146,8 +147,9 @@ final class JobWatcher {
         Set<UUID> there = new HashSet<>();
         int before = jobs.size();
         for (JobEntry entry : entries) {
-            if (entry.job != null && there.add(entry.job)) {
-                jobs.compute(entry.job, (id, known) -> known == null || known.mayRetry() ? watch(id, entry) : known);
+            // A plain entry was stored by a master of an earlier release, whose tasks no worker runs.
+            if (entry instanceof JobSpecEntry spec && spec.job != null && there.add(spec.job)) {
+                jobs.computeIfAbsent(spec.job, id -> watch(id, spec));
             }
         }
         jobs.forEach((id, job) -> {
@@ -159,7 +161,7 @@ final class JobWatcher {
         shared.scheduler.addJobCount(jobs.size() - before);
     }
 
-    private WatchedJob watch(UUID id, JobEntry entry) {
+    private WatchedJob watch(UUID id, JobSpecEntry entry) {
         return new WatchedJob(feed.jobs().describe(client, id, entry), feed, client, shared, javas, this::updateSoon);
     }
 

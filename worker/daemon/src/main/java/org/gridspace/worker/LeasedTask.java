@@ -22,7 +22,6 @@ import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.vocabulary.DualClockTime;
-import org.gridspace.worker.protocol.JobProtocol;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskRunner;
 import org.jspecify.annotations.Nullable;
@@ -78,11 +77,11 @@ final class LeasedTask {
     /**
      * Wraps a task that was just taken.
      *
-     * @param entry the held entry, converted to a task entry
+     * @param entry the held entry
      * @param java the Java on which the task will run
      * @param leaseMillis the duration of the task lease with which it was taken
      */
-    LeasedTask(SpaceTaskFeed feed, Held<? extends Entry> held, QueuedTaskEntry entry, TaskJdk java, long leaseMillis) {
+    LeasedTask(SpaceTaskFeed feed, Held<QueuedTaskEntry> held, QueuedTaskEntry entry, TaskJdk java, long leaseMillis) {
         this.feed = feed;
         this.taken = renewed(held, leaseMillis);
         this.lease = taken;
@@ -90,7 +89,7 @@ final class LeasedTask {
         this.java = java;
     }
 
-    private RenewedLease renewed(Held<? extends Entry> held, long leaseMillis) {
+    private RenewedLease renewed(Held<QueuedTaskEntry> held, long leaseMillis) {
         return new RenewedLease(held, leaseMillis, () -> feed.leasePolicy(), () -> stop(StopReason.LOST));
     }
 
@@ -113,7 +112,7 @@ final class LeasedTask {
     /** Records the task's job and checks whether the task is authentic. {@code key} is null in an untrusted worker. */
     void belongsTo(JobDescriptor of, @Nullable JobKey key) {
         job = of;
-        trust = TaskTrust.of(taken.held().entry(), of.protocol(), key);
+        trust = key != null && key.verifies(entry) ? new TaskTrust(key, of.isOwn()) : TaskTrust.NONE;
     }
 
     /** Makes the first task of the leased batch the current one. */
@@ -288,7 +287,7 @@ final class LeasedTask {
     String subtaskQueue() {
         JobDescriptor its = job;
         JobKey key = trust.key();
-        if (its == null || its.needs() == null || TaskQueues.LEGACY.equals(entry.queue)) {
+        if (its == null || its.needs() == null) {
             return String.valueOf(entry.queue);
         }
         return key != null && its.isForTrustedWorkersOnly() ? key.trustedQueue() : TaskQueues.OFFERED;
@@ -297,14 +296,12 @@ final class LeasedTask {
     /** Looks up the oldest task of the same job that waits in the same queue. */
     CompletableFuture<Optional<QueuedTaskEntry>> nextInQueue() {
         SpaceClient client = feed.client();
-        JobDescriptor its = job;
-        if (client == null || its == null) {
+        if (client == null || job == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        JobProtocol protocol = its.protocol();
-        return client.readIfExists(protocol.queueOf(taken.held().entry()), 0)
-                .future()
-                .thenApply(found -> found.map(protocol::toTask));
+        QueuedTaskEntry template = QueuedTaskEntry.template(Objects.requireNonNull(entry.job));
+        template.queue = taken.held().entry().queue;
+        return client.readIfExists(template, 0).future();
     }
 
     /** Returns the number of the task that the master submitted: this task or, for a subtask, its root task. */
@@ -535,14 +532,10 @@ final class LeasedTask {
         Integer root = entry.root;
         if (subtask == null || root == null || result.job == null) {
             JobDescriptor its = job;
-            return its == null ? result : its.protocol().toEntry(result, entry, trust.key());
+            return its == null ? result : its.proven(result, entry, trust.key());
         }
         return ResultEntryFactory.ofSubtask(
-                SubtaskResultEntry.template(result.job, root, subtask),
-                subtask,
-                result,
-                taken.held().entry(),
-                trust.key());
+                SubtaskResultEntry.template(result.job, root, subtask), subtask, result, trust.key());
     }
 
     /** Batches the requests that {@code asking} makes; see {@link Held#together}. */

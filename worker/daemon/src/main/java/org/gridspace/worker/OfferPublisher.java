@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes offers: entries that tell a job's master that this worker is available. Only jobs whose masters assign
- * tasks to specific workers ask for offers. A master takes each offer and remembers it, except that a master of the
- * previous release only sees the offers that are in the space. Thread-safe.
+ * tasks to specific workers ask for offers. A master takes each offer and remembers it. Thread-safe.
  */
 final class OfferPublisher {
     private static final long LEASE_MILLIS = 3_000;
@@ -55,7 +54,7 @@ final class OfferPublisher {
         JobNeeds needs = job.needs();
         boolean fits = needs != null
                 && needs.lackOf(attributes).isEmpty()
-                && (!job.isForTrustedWorkersOnly() || job.protocol().trustsThisWorker());
+                && (!job.isForTrustedWorkersOnly() || job.trustsThisWorker());
         return new Offer(
                 job,
                 feed,
@@ -118,7 +117,7 @@ final class OfferPublisher {
         void renew(boolean mayHaveTasks) {
             OfferEntry before = last;
             long sinceNanos = System.nanoTime() - writtenAtNanos;
-            if (mayHaveTasks || countTasks(true) > 0 || !(before instanceof WorkerOfferEntry) || hasFailed()) {
+            if (mayHaveTasks || countTasks(true) > 0 || hasFailed()) {
                 pauseNanos = Math.min(pauseNanos, MIN_PAUSE_NANOS);
             }
             if (before != null
@@ -128,12 +127,10 @@ final class OfferPublisher {
                     && (sinceNanos < MIN_PAUSE_NANOS || Objects.equals(before.others, countTasks(false)))) {
                 return;
             }
-            OfferEntry entry = job.protocol().toEntry(entry());
+            OfferEntry entry = entry();
             entry.attestation = before == null ? Owner.attest(client.credentials(), entry.words()) : before.attestation;
             CompletableFuture<SpaceLease> fresh = client.write(entry, LEASE_MILLIS);
-            if (!(entry instanceof WorkerOfferEntry)) {
-                remove();
-            }
+
             pauseNanos = lease == null
                     ? MIN_PAUSE_NANOS
                     : Math.max(MIN_PAUSE_NANOS, Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos));
@@ -179,7 +176,7 @@ final class OfferPublisher {
 
         /** Tells the master that the offer has ended. */
         void withdraw() {
-            if (lease != null && last instanceof WorkerOfferEntry) {
+            if (lease != null) {
                 var end = new WorkerOfferEntry();
                 end.job = job.id();
                 end.queue = queue;

@@ -43,13 +43,6 @@ final class ProgramClassPathFiles implements AutoCloseable {
     private final List<Path> paths = new ArrayList<>();
     private final List<BooleanSupplier> fileChecks = new ArrayList<>();
 
-    /**
-     * Decrypts the class path entries that only trusted workers may read.
-     *
-     * @param keyId identifies the key, so that a job never gets a cached file that was decrypted with another job's key
-     */
-    record Decryption(String keyId, UnaryOperator<byte[]> decrypt) {}
-
     private ProgramClassPathFiles() {}
 
     /**
@@ -57,7 +50,7 @@ final class ProgramClassPathFiles implements AutoCloseable {
      *
      * @param job the job that is charged for the disk space
      * @param jar the jar that is shipped with the task and lists the entries
-     * @param decryption null unless the task is trusted
+     * @param decryption decrypts the keys of the entries that only trusted workers may read; null unless the task is trusted
      * @param isProgramsOwn whether the task provably comes from the program that started this worker. Only then may an entry refer to a local
      *     file.
      * @throws CodeCache.CodeUnavailableException if an entry cannot be fetched
@@ -65,7 +58,7 @@ final class ProgramClassPathFiles implements AutoCloseable {
     static ProgramClassPathFiles borrow(
             UUID job,
             byte[] jar,
-            @Nullable Decryption decryption,
+            @Nullable UnaryOperator<byte[]> decryption,
             boolean isProgramsOwn,
             InputDownloads downloads,
             SpaceClient client)
@@ -115,17 +108,10 @@ final class ProgramClassPathFiles implements AutoCloseable {
 
     /** Borrows an encrypted entry. It comes from the hosts, and never from or to another worker. */
     private static InputCache.Loan sealed(
-            UUID job, ClassPathEntry part, Decryption opening, InputCache cache, BlobSource hosts) throws IOException {
+            UUID job, ClassPathEntry part, UnaryOperator<byte[]> opening, InputCache cache, BlobSource hosts)
+            throws IOException {
         BlobReference content = blobOf(part);
-        if (part.sealedKey().length == 0) { // masters of the previous release seal the jar itself
-            byte[] proof = opening.keyId().getBytes(StandardCharsets.UTF_8);
-            return cache.borrow(
-                    decrypted(content, proof),
-                    job,
-                    (wanted, file, quota) -> hosts.read(
-                            content, in -> Files.write(file, opening.decrypt().apply(in.readAllBytes()))));
-        }
-        var key = new ContentKey(opening.decrypt().apply(part.sealedKey()));
+        var key = new ContentKey(opening.apply(part.sealedKey()));
         return cache.borrow(
                 decrypted(content, key.bytes()),
                 job,
@@ -137,9 +123,9 @@ final class ProgramClassPathFiles implements AutoCloseable {
     }
 
     /** Joins the open and the encrypted part of an entry. The result is cached apart from the open part. */
-    private static StoredInput merged(ClassPathEntry open, ClassPathEntry sealed, Decryption opening)
+    private static StoredInput merged(ClassPathEntry open, ClassPathEntry sealed, UnaryOperator<byte[]> opening)
             throws IOException {
-        var key = new ContentKey(opening.decrypt().apply(sealed.sealedKey()));
+        var key = new ContentKey(opening.apply(sealed.sealedKey()));
         var entry = new SplitClassPathEntry(blobOf(open), blobOf(sealed), key);
         BlobReference content =
                 secretName(open.blob() + " " + sealed.blob(), key.bytes(), entry.maxBytes(open.isFolder()));

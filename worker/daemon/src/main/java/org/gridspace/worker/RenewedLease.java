@@ -1,13 +1,13 @@
 package org.gridspace.worker;
 
 import java.util.function.Supplier;
-import net.jini.core.entry.Entry;
 import org.gridspace.client.Held;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.vocabulary.DualClockTime;
 
 /** A task lease that this worker renews until it {@linkplain #end ends}. Thread-safe. */
 final class RenewedLease {
-    private final Held<? extends Entry> held;
+    private final Held<QueuedTaskEntry> held;
     private final Supplier<TaskLeasePolicy> policy;
     private final Runnable onLost;
     private final long takenAtNanos = System.nanoTime();
@@ -22,14 +22,14 @@ final class RenewedLease {
      * @param leaseMillis the duration with which the lease was granted
      * @param onLost called if the lease is lost before it has ended
      */
-    RenewedLease(Held<? extends Entry> held, long leaseMillis, Supplier<TaskLeasePolicy> policy, Runnable onLost) {
+    RenewedLease(Held<QueuedTaskEntry> held, long leaseMillis, Supplier<TaskLeasePolicy> policy, Runnable onLost) {
         this.held = held;
         this.grantedMillis = leaseMillis;
         this.policy = policy;
         this.onLost = onLost;
     }
 
-    Held<? extends Entry> held() {
+    Held<QueuedTaskEntry> held() {
         return held;
     }
 

@@ -8,7 +8,6 @@ import org.gridspace.job.ResultEntry.Kind;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.travel.TaskDataKey;
-import org.gridspace.worker.legacy.LegacyProtocol;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskReply;
 import org.jspecify.annotations.Nullable;
@@ -69,17 +68,13 @@ record ResultEntryFactory(QueuedTaskEntry task, String worker) {
     /**
      * Fills in the entry for which a subtask's parent waits.
      *
-     * @param taken the subtask's entry as it was in the space
+     *
      * @param key null in an untrusted worker
      */
-    static Entry ofSubtask(
-            SubtaskResultEntry own, long subtask, TaskResultEntry result, Entry taken, @Nullable JobKey key) {
+    static Entry ofSubtask(SubtaskResultEntry own, long subtask, TaskResultEntry result, @Nullable JobKey key) {
         own.returned = Kind.RETURNED.toString().equals(result.kind);
         own.value = result.value;
         own.message = result.className == null ? result.message : result.className + ": " + result.message;
-        if (!(taken instanceof QueuedTaskEntry)) {
-            return LegacyProtocol.toOldEntry(own);
-        }
         if (key != null && result.value != null) {
             own.value = new TaskDataKey(key.taskDataKey()).sign(TaskDataKey.SUBTASK_RESULT, subtask, result.value);
         }

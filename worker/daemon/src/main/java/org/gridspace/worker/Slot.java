@@ -148,10 +148,7 @@ final class Slot implements Runnable {
             JobDescriptor card = job.get().card();
             task.belongsTo(
                     card,
-                    card.protocol()
-                            .key()
-                            .get(KEY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                            .orElse(null));
+                    card.key().get(KEY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).orElse(null));
             if (entry.count != null && !openBatch(task, job.get())) {
                 return commitAction(task, results(task).failure(Kind.FAILED, "malformed batch"), REFUSAL_LEASE_MILLIS);
             }

@@ -172,7 +172,7 @@ final class TaskAdmissionPolicy {
 
     /** Returns whether tasks of the given job may run on this worker. */
     boolean takes(JobDescriptor job) {
-        return (acceptsUntrusted || job.protocol().isOwn())
+        return (acceptsUntrusted || job.isOwn())
                 && SandboxDemand.of(String.valueOf(job.spec().sandbox))
                         .filter(demand -> demand.isMetBy(level))
                         .isPresent();

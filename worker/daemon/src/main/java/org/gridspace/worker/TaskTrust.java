@@ -1,8 +1,6 @@
 package org.gridspace.worker;
 
-import net.jini.core.entry.Entry;
 import org.gridspace.job.JobKey;
-import org.gridspace.worker.protocol.JobProtocol;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +12,4 @@ import org.jspecify.annotations.Nullable;
  */
 record TaskTrust(@Nullable JobKey key, boolean isOwn) {
     static final TaskTrust NONE = new TaskTrust(null, false);
-
-    /** Determines the trust in a leased entry. {@code key} is null if the job does not trust this worker. */
-    static TaskTrust of(Entry leased, JobProtocol job, @Nullable JobKey key) {
-        return key != null && job.isAuthentic(leased, key) ? new TaskTrust(key, job.isOwn()) : NONE;
-    }
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.atomic.LongAdder;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
-import org.gridspace.job.JobIds;
 import org.gridspace.job.TaskTiming;
 import org.jspecify.annotations.Nullable;
 
@@ -51,13 +50,9 @@ final class TimingRecorder {
     }
 
     /**
-     * Starts the timer of a task that a slot has begun at the given time. The jobs of the previous release are not
-     * recorded, because their masters would not limit the entries.
-     */
+     * Starts the timer of a task that a slot has begun at the given time. */
     synchronized void begin(LeasedTask task, UUID job, long startNanos) {
-        if (!JobIds.isBound(job)) {
-            return;
-        }
+
         JobTimingWriter writer = writers.get(job);
         if (writer == null || writer.feed() != task.feed()) {
             writer = new JobTimingWriter(

@@ -9,11 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import net.jini.core.entry.Entry;
 import org.gridspace.client.Query;
-import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.JobKey;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskQueues;
 import org.jspecify.annotations.Nullable;
 
@@ -21,16 +20,15 @@ import org.jspecify.annotations.Nullable;
  * Tracks one job, and selects the job's queues from which this worker takes tasks. Guarded by its {@link JobWatcher}.
  */
 final class WatchedJob {
-    private static final String OTHER = "";
 
-    private final CompletableFuture<JobDescriptor> described;
+    private final JobDescriptor job;
     private final SpaceTaskFeed feed;
     private final SpaceClient client;
     private final JobWatcher.Context shared;
     private final List<TaskJdk> javas;
     private final Runnable requestUpdate;
 
-    /** The open sources for each queue; the key {@link #OTHER} stands for {@link JobProtocol#otherQueries}. */
+    /** The open sources for each queue. */
     private final Map<String, List<JobTaskSource>> sources = new HashMap<>();
 
     private OfferPublisher.@Nullable Offer offer;
@@ -39,38 +37,24 @@ final class WatchedJob {
 
     /** @param requestUpdate makes the watcher call {@link #update} soon; does not block */
     WatchedJob(
-            CompletableFuture<JobDescriptor> described,
+            JobDescriptor job,
             SpaceTaskFeed feed,
             SpaceClient client,
             JobWatcher.Context shared,
             List<TaskJdk> javas,
             Runnable requestUpdate) {
-        this.described = described;
+        this.job = job;
         this.feed = feed;
         this.client = client;
         this.shared = shared;
         this.javas = javas;
         this.requestUpdate = requestUpdate;
-        if (!described.isDone()) {
-            described.thenRun(requestUpdate);
-        }
-    }
-
-    /** Returns whether the job could not be described for a reason other than missing rights. */
-    boolean mayRetry() {
-        return described
-                .handle((job, failure) -> failure != null && RequestRefused.denialOf(failure) == null)
-                .getNow(false);
     }
 
     /** Opens and closes sources, and renews the offer. {@code isShared} states whether jobs compete for slots. */
     void update(boolean isShared) {
-        if (!described.isDone() || described.isCompletedExceptionally()) {
-            return;
-        }
-        JobDescriptor job = described.join();
         if (shared.reporter().knowsCrashOf(job.id())) {
-            key(job).ifPresent(known -> shared.reporter().reportCrashes(client, job, known));
+            key().ifPresent(known -> shared.reporter().reportCrashes(client, job, known));
         }
         if (job.needs() != null && offer == null) {
             offer = shared.offers().to(job, feed, client, javas);
@@ -80,10 +64,10 @@ final class WatchedJob {
             leave();
             return;
         }
-        Set<String> queues = queues(job, isShared);
+        Set<String> queues = queues(isShared);
         closeExcept(queues);
         for (String queue : queues) {
-            sources.computeIfAbsent(queue, name -> open(job, name)).forEach(JobTaskSource::listen);
+            sources.computeIfAbsent(queue, this::open).forEach(JobTaskSource::listen);
         }
         if (its != null) {
             its.renew(mayHaveAssignedTasks(its));
@@ -113,8 +97,8 @@ final class WatchedJob {
         return was && !isActive;
     }
 
-    private Set<String> queues(JobDescriptor job, boolean isShared) {
-        Set<String> queues = new HashSet<>(Set.of(OTHER));
+    private Set<String> queues(boolean isShared) {
+        Set<String> queues = new HashSet<>();
         if (offer != null) {
             queues.addAll(List.of(offer.queue(), TaskQueues.OFFERED));
         } else if (isShared) {
@@ -123,16 +107,16 @@ final class WatchedJob {
         // A program's own workers are all trusted, so its master never has to repeat a task for them.
         boolean mayHaveReruns = offer == null && !javas.get(0).admission().isProgramsOwn();
         if (mayHaveReruns || job.isForTrustedWorkersOnly()) {
-            key(job).ifPresent(known -> queues.add(known.trustedQueue()));
+            key().ifPresent(known -> queues.add(known.trustedQueue()));
         }
         return queues;
     }
 
     /** Returns the job's key if this worker has it, and otherwise requests it if possible. */
-    private Optional<JobKey> key(JobDescriptor job) {
+    private Optional<JobKey> key() {
         CompletableFuture<Optional<JobKey>> asked = key;
         if (asked == null || asked.isCompletedExceptionally()) {
-            asked = job.protocol().key();
+            asked = job.key();
             key = asked;
             if (!asked.isDone()) {
                 asked.thenRun(requestUpdate);
@@ -141,28 +125,19 @@ final class WatchedJob {
         return asked.exceptionally(failure -> Optional.empty()).getNow(Optional.empty());
     }
 
-    private List<JobTaskSource> open(JobDescriptor job, String queue) {
+    private List<JobTaskSource> open(String queue) {
         List<JobTaskSource> opened = new ArrayList<>();
         for (TaskJdk java : offer == null ? javas : offer.javas()) {
-            for (Query<? extends Entry> query : queries(job, java, queue)) {
+            Query<QueuedTaskEntry> query = java.query(queue, feed.worker())
+                    .map(all -> all.where("job").is(job.id()))
+                    .orElse(null);
+            if (query != null) {
                 job.owner(); // verify the signature now, not while a slot is waiting
                 boolean isOpenQueue = queue.equals(TaskQueues.OPEN);
                 opened.add(new JobTaskSource(feed, client, job, java, query, isOpenQueue, shared.scheduler()));
             }
         }
         return opened;
-    }
-
-    private List<Query<? extends Entry>> queries(JobDescriptor job, TaskJdk java, String queue) {
-        if (queue.equals(OTHER)) {
-            return java.admission()
-                    .template()
-                    .map(admitted -> job.protocol().otherQueries(admitted, java.from(), java.feature(), feed.worker()))
-                    .orElse(List.of());
-        }
-        return java.query(queue, feed.worker()).stream()
-                .<Query<? extends Entry>>map(all -> all.where("job").is(job.id()))
-                .toList();
     }
 
     private void closeExcept(Set<String> queues) {

@@ -404,7 +404,7 @@ public final class WorkerNode implements AutoCloseable {
 
     /**
      * Returns the total time that the slots have spent in each phase of the finished attempts: {@code start},
-     * {@code fetch}, {@code run} and {@code upload}. Jobs of the previous release do not count.
+     * {@code fetch}, {@code run} and {@code upload}.
      */
     public Map<String, Duration> phaseTimes() {
         return core.phaseTimes();

@@ -37,10 +37,10 @@ import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.task.GridCallable;
 import org.gridspace.testkit.PortReservations;
@@ -359,9 +359,13 @@ class GridJobIT {
         SpaceClient client = testGrid.client();
         PackedTask packed = new TaskPacker(true).pack(new Tasks.Square(1), Tasks.class, Map.of(), BlobStore.NONE);
         var jar = packed.code(); // lists no class path
-        JobEntry entry = JobEntry.template(job);
+        var entry = new JobSpecEntry();
+        entry.job = job;
         entry.leaseMillis = 60_000L;
-        TaskEntry task = TaskEntry.template(job, 0);
+        QueuedTaskEntry task = QueuedTaskEntry.template(job, 0);
+        task.queue = TaskQueues.OPEN;
+        task.avoids = "";
+        task.java = QueuedTaskEntry.OLDEST_JAVA;
         task.owner = JobEntry.NOBODY;
         task.demand(SandboxDemand.JVM);
         task.code = jar.sha256();

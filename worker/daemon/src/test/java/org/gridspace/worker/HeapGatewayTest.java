@@ -18,7 +18,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import net.jini.core.entry.Entry;
 import org.gridspace.child.grid.PipeSpaceFactory;
 import org.gridspace.child.protocol.RequestCategory;
 import org.gridspace.client.HeapCalls;
@@ -97,7 +96,7 @@ class HeapGatewayTest {
     private HeapPort task(int number, Function<HeapReading, CompletableFuture<Reply>> reading) throws Exception {
         QueuedTaskEntry entry = QueuedTaskEntry.template(job, number);
         client.write(entry, 60_000).get(20, TimeUnit.SECONDS);
-        Held<Entry> held = client.takeHeld((Entry) entry, 10_000, 60_000)
+        Held<QueuedTaskEntry> held = client.takeHeld(entry, 10_000, 60_000)
                 .future()
                 .get(20, TimeUnit.SECONDS)
                 .orElseThrow();

@@ -83,12 +83,7 @@ class ProgramClassPathFilesTest {
 
     private ProgramClassPathFiles borrow(@Nullable JobKey by, ClassPathEntry... parts) throws Exception {
         return ProgramClassPathFiles.borrow(
-                UUID.randomUUID(),
-                jar(parts),
-                by == null ? null : new ProgramClassPathFiles.Decryption(by.id(), by::open),
-                by != null,
-                downloads,
-                client);
+                UUID.randomUUID(), jar(parts), by == null ? null : by::open, by != null, downloads, client);
     }
 
     @Test
@@ -104,7 +99,7 @@ class ProgramClassPathFilesTest {
 
     @Test
     void borrow_sealedPart_isForItsUserOnly() throws Exception {
-        ClassPathEntry sealed = stored(ClassPathEntry.SEALED, owner.seal(new byte[] {7}));
+        ClassPathEntry sealed = encrypted(new byte[] {7});
         try (ProgramClassPathFiles own = borrow(owner, sealed);
                 ProgramClassPathFiles strangers = borrow(null, sealed)) {
             assertThat(own.paths())
@@ -113,14 +108,15 @@ class ProgramClassPathFilesTest {
             assertThat(strangers.paths()).isEmpty();
         }
         JobKey other = JobKey.derive(new UUID(1, 3), null, OwnerSecret.load(folder.resolve("secret")));
-        ClassPathEntry byAnother = stored(ClassPathEntry.SEALED, other.seal(new byte[] {8}));
+        ClassPathEntry byAnother = ClassPathEntry.sealed(
+                sealed.blob(), other.seal(ContentKey.random().bytes()));
         assertThatThrownBy(() -> borrow(owner, byAnother)).isInstanceOf(CodeCache.CodeUnavailableException.class);
     }
 
     /** Any job can trust this worker, and can name the sealed part of another job in its own class path. */
     @Test
     void borrow_sealedPartThatIsCachedForAnotherJob_isNotHandedOut() throws Exception {
-        ClassPathEntry sealed = stored(ClassPathEntry.SEALED, owner.seal(new byte[] {7}));
+        ClassPathEntry sealed = encrypted(new byte[] {7});
         JobKey other = JobKey.derive(new UUID(1, 3), null, OwnerSecret.load(folder.resolve("other")));
         try (ProgramClassPathFiles own = borrow(owner, sealed)) {
             assertThat(own.paths()).hasSize(1);
@@ -236,13 +232,8 @@ class ProgramClassPathFilesTest {
         Files.writeString(keys.resolve("authority.key"), "marker");
         byte[] jar = jar(new ClassPathEntry(keys.toUri().toString(), "classes/"));
 
-        assertThatThrownBy(() -> ProgramClassPathFiles.borrow(
-                        UUID.randomUUID(),
-                        jar,
-                        new ProgramClassPathFiles.Decryption(owner.id(), owner::open),
-                        false,
-                        downloads,
-                        client))
+        assertThatThrownBy(() ->
+                        ProgramClassPathFiles.borrow(UUID.randomUUID(), jar, owner::open, false, downloads, client))
                 .isInstanceOf(CodeCache.CodeUnavailableException.class)
                 .hasMessageContaining("files of this machine");
         assertThat(folder.resolve("cache")).isEmptyDirectory();

@@ -16,17 +16,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gridspace.client.RemoteSpace;
-import org.gridspace.client.SpaceClient;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.HostedGrid;
 import org.gridspace.grid.JobOptions;
-import org.gridspace.job.JobEntry;
-import org.gridspace.job.ResultEntry;
-import org.gridspace.job.SandboxDemand;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.MemoryLog;
@@ -36,7 +31,6 @@ import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.server.service.LeadershipListener;
 import org.gridspace.task.GridCallable;
 import org.gridspace.travel.ResultHeader;
-import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.wire.Request;
 import org.gridspace.worker.sandbox.TaskReply;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
@@ -178,36 +172,6 @@ class RequestsPerTaskTest {
             double takes = grid.takesPerTask(() -> first.submit(new One()).get());
 
             assertThat(takes).isLessThan(1.5);
-        }
-    }
-
-    @Test
-    void jobOfThePreviousRelease_withManyWorkers_needsNoMoreTakesPerTask() throws Exception {
-        assertThat(legacyTakesPerTask(MANY)).isLessThan(1.5 * legacyTakesPerTask(FEW));
-    }
-
-    private static double legacyTakesPerTask(int workers) throws Exception {
-        try (var grid = new RecordedGrid(workers)) {
-            SpaceClient master = grid.space.client();
-            UUID job = UUID.randomUUID();
-            TaskEntry task = TaskEntry.template(job, 0);
-            task.owner = JobEntry.NOBODY;
-            task.code = "code";
-            task.task = new byte[1];
-            task.demand(SandboxDemand.PROCESS);
-            Callable<?> runOne = () -> {
-                master.write(task, LONG);
-                return master.take(ResultEntry.template(job), LONG).future().get();
-            };
-            master.write(JobEntry.template(job), LONG).get();
-            await().atMost(PATIENCE).until(() -> grid.sessions(match -> match.kind() == MatchKind.READ) == workers);
-            runOne.call();
-            double takes = grid.takesPerTask(runOne);
-
-            assertThat(grid.matches(match -> match.holdMillis() > 0 && match.timeoutMillis() == 0))
-                    .as("takes that follow a wake-up")
-                    .hasSizeLessThanOrEqualTo(TASKS + 2 * workers);
-            return takes;
         }
     }
 

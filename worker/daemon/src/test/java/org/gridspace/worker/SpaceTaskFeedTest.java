@@ -24,6 +24,7 @@ import org.gridspace.client.SpaceLease;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskQueues;
@@ -276,7 +277,9 @@ class SpaceTaskFeedTest {
     @Test
     void checkJobs_jobWhoseOnlyTaskRunsLong_isStoppedWhenItsMasterIsGone() throws Exception {
         full = false;
-        SpaceLease life = master.write(JobEntry.template(job), HOLD_MILLIS).get();
+        var spec = new JobSpecEntry();
+        spec.job = job;
+        SpaceLease life = master.write(spec, HOLD_MILLIS).get();
         write(1);
         feed.connectIfDue(System.nanoTime());
         LeasedTask task = line.take();
@@ -291,6 +294,15 @@ class SpaceTaskFeedTest {
             feed.jobs().check(later, idle); // as the heartbeat does
             return task.stopped() == LeasedTask.StopReason.JOB_OVER;
         });
+    }
+
+    @Test
+    void find_storedJobOfAnEarlyRelease_isEmpty() throws Exception {
+        master.write(JobEntry.template(job), HOLD_MILLIS).get();
+        feed.connectIfDue(System.nanoTime());
+        await().until(() -> feed.client() != null);
+
+        assertThat(feed.jobs().find(job)).isEmpty();
     }
 
     @Test

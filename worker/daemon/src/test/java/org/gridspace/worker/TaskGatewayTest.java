@@ -15,11 +15,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import net.jini.core.entry.Entry;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.TaskRequestChannel;
 import org.gridspace.client.Held;
-import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.StandingLock;
@@ -27,14 +25,11 @@ import org.gridspace.codec.EntryCodec;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.job.InputEntry;
-import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.SandboxDemand;
-import org.gridspace.job.TaskEntry;
-import org.gridspace.job.TaskQueues;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -49,7 +44,6 @@ import org.gridspace.wire.RequestCodec;
 import org.gridspace.wire.WireReader;
 import org.gridspace.wire.WireWriter;
 import org.gridspace.worker.SharedTasks.Note;
-import org.gridspace.worker.protocol.JobProtocol;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
 import org.junit.jupiter.api.AfterEach;
@@ -146,7 +140,7 @@ class TaskGatewayTest {
 
     private TaskGateway gateway(QueuedTaskEntry entry, Pipe pipe) throws Exception {
         client.write(entry, 60_000).get(SECONDS, TimeUnit.SECONDS);
-        Held<Entry> held = client.takeHeld((Entry) entry, 10_000, 60_000)
+        Held<QueuedTaskEntry> held = client.takeHeld(entry, 10_000, 60_000)
                 .future()
                 .get(SECONDS, TimeUnit.SECONDS)
                 .orElseThrow();
@@ -154,7 +148,7 @@ class TaskGatewayTest {
         JobKey key = JobKey.derive(entry.job, null, secret);
         var spec = new JobSpecEntry();
         spec.keyId = key.id();
-        task.belongsTo(JobDescriptor.of(client, entry.job, spec, secret).join(), key);
+        task.belongsTo(new JobDescriptor(client, entry.job, spec, secret), key);
         SubtaskManager subtasks = new SubtaskManager(task, client, new TaskQueue(1, 1, 0));
         var downloads = new FakeInputDisk(folder).downloads(writers);
         CachedInputProvider inputs = new CachedInputProvider(
@@ -459,29 +453,6 @@ class TaskGatewayTest {
         assertThat(pipe.answer(count)).isInstanceOf(Reply.TypeDefined.class);
         assertThat(System.nanoTime() - start).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(450));
         assertThat(pipe.replies()).hasSize(count);
-        gateway.end();
-    }
-
-    @Test
-    void submitted_byATaskOfThePreviousRelease_waitsInAQueueThatOnlyItsProtocolServes() throws Exception {
-        UUID job = UUID.randomUUID();
-        JobProtocol protocol = JobDescriptor.of(client, job, JobEntry.template(job), secret)
-                .join()
-                .protocol();
-        QueuedTaskEntry parent = protocol.toTask(TaskEntry.template(job, 1));
-        Pipe pipe = new Pipe(true);
-        TaskGateway gateway = gateway(parent, pipe);
-
-        gateway.onSubtask(5, new byte[] {7, 8});
-
-        long number = ((Reply.Written) pipe.answer(5)).entryId();
-        assertThat(read(QueuedTaskEntry.subtask(job, number)).orElseThrow().queue)
-                .isEqualTo(TaskQueues.LEGACY);
-        Query<? extends Entry> query =
-                protocol.otherQueries(new QueuedTaskEntry(), 17, 21, "w").get(0);
-        Held<? extends Entry> held =
-                client.takeHeldBy(query, 0, 60_000).future().get().orElseThrow();
-        assertThat(protocol.toTask(held.entry()).subtask).isEqualTo(number);
         gateway.end();
     }
 }

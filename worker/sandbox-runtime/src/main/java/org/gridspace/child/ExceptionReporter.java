@@ -7,7 +7,6 @@ import java.security.AccessControlContext;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
 import java.security.PrivilegedExceptionAction;
-import org.gridspace.child.legacy.LegacyTaskSerializer;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
 import org.gridspace.child.protocol.SandboxProcessSettings;
@@ -26,7 +25,7 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
 
     private final Throwable thrown;
     private final boolean taskStarted;
-    private final boolean isLegacy;
+
     private final JobClassLoader loader;
     private final AccessControlContext accessContext;
     private final LimitClassifier limitClassifier;
@@ -42,7 +41,7 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
             LimitClassifier limitClassifier) {
         this.thrown = thrown;
         this.taskStarted = call.deserialized();
-        this.isLegacy = call.isLegacy();
+
         this.loader = call.loader();
         this.accessContext = accessContext;
         this.limitClassifier = limitClassifier;
@@ -107,11 +106,7 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
         BoundedByteStream bytes =
                 new BoundedByteStream(SandboxProcessSettings.MAX_THROWABLE, "the throwable is larger than ");
         try {
-            if (isLegacy) {
-                LegacyTaskSerializer.writeOutcome(thrown, bytes);
-            } else {
-                AccessController.doPrivileged(new WriteGraphAction(bytes));
-            }
+            AccessController.doPrivileged(new WriteGraphAction(bytes));
             return bytes.toByteArray();
         } catch (Throwable e) { // The throwable cannot be serialized, so only its text is sent.
             return null;

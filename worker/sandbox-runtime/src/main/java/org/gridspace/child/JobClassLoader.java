@@ -50,8 +50,7 @@ final class JobClassLoader extends URLClassLoader {
     private final WarningReceiver warnings;
     private final WithheldAccessReporter withheld;
 
-    /** Null for the jobs of masters of the previous release. */
-    private final @Nullable TaskDataGuard guard;
+    private final TaskDataGuard guard;
 
     private final boolean hasQuorum;
     private final PerProcessValueCache processValues = new PerProcessValueCache(new BroadcastValueReader(this));
@@ -83,7 +82,7 @@ final class JobClassLoader extends URLClassLoader {
     /** Adds another jar of the job, or returns false if its tasks need another process. */
     boolean add(JobJar jar) {
         byte[] named = jar.entry(TaskCodeClasses.FILE);
-        if (guard == null || named == null || hasFailedInitializer() || !files.add(jar)) {
+        if (named == null || hasFailedInitializer() || !files.add(jar)) {
             return false;
         }
         guard.add(TaskCodeClasses.decode(named));
@@ -112,7 +111,6 @@ final class JobClassLoader extends URLClassLoader {
         return libraries;
     }
 
-    @Nullable
     TaskDataGuard guard() {
         return guard;
     }
@@ -123,12 +121,12 @@ final class JobClassLoader extends URLClassLoader {
 
     /** Returns the hooks with which results and exceptions are written. */
     WriteHooks resultHooks() {
-        return guard == null ? ResultWriteHooks.TASK : guard;
+        return guard;
     }
 
     /** Returns the callback for reading the graphs of trusted writers. */
     ReadHooks readHooks() {
-        return guard == null ? ReadHooks.TRUSTING : guard.skippedHooks();
+        return guard.skippedHooks();
     }
 
     PerProcessValueCache processValues() {

@@ -20,8 +20,7 @@ final class LibraryClasses implements GraphSnapshot.Scope {
     public boolean isLibrary(Class<?> type) {
         Boolean isLibrary = known.get(type);
         if (isLibrary == null) {
-            TaskDataGuard guard = loader.guard();
-            isLibrary = guard != null && guard.isLibrary(type.isHidden() ? type.getNestHost() : type);
+            isLibrary = loader.guard().isLibrary(type.isHidden() ? type.getNestHost() : type);
             known.put(type, isLibrary);
         }
         return isLibrary;

@@ -155,26 +155,22 @@ final class PipeRequestChannel implements TaskRequestChannel {
 
     @Override
     public boolean isGuardedLibrary(Class<?> type) {
-        TaskDataGuard guard = loader.guard();
-        return guard != null && guard.isLibrary(type);
+        return loader.guard().isLibrary(type);
     }
 
     @Override
     public byte[] seal(byte[] serialized, Object value, String purpose, long number) throws IOException {
-        TaskDataGuard guard = loader.guard();
-        return guard == null ? serialized : guard.seal(serialized, value, purpose, number);
+        return loader.guard().seal(serialized, value, purpose, number);
     }
 
     @Override
     public byte[] guardHooks(byte[] serialized, Object value) throws IOException {
-        TaskDataGuard guard = loader.guard();
-        return guard == null ? serialized : guard.guardHooks(serialized, value);
+        return loader.guard().guardHooks(serialized, value);
     }
 
     @Override
     public @Nullable Object open(byte[] bytes, String purpose, long number) throws Exception {
-        TaskDataGuard guard = loader.guard();
-        return guard == null ? read(bytes) : call(new OpenCall(guard, bytes, purpose, number));
+        return call(new OpenCall(loader.guard(), bytes, purpose, number));
     }
 
     private static final class OpenCall implements Callable<@Nullable Object> {

@@ -10,7 +10,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +46,7 @@ final class ProgramStateRestorer {
 
     private final JobClassLoader loader;
     private final EnvironmentApplier process = new EnvironmentApplier();
-    private final Map<String, Object> stored = new HashMap<>();
+
     private final Set<String> recreatedFields = new HashSet<>();
     private final Set<String> initializedClasses = new HashSet<>();
     private final Set<String> shippedFields = new HashSet<>();
@@ -110,8 +109,6 @@ final class ProgramStateRestorer {
         }
         if (body.length > 3 && opened != null) {
             watch(opened, (String[]) body[2], changing);
-        } else if (body.length > 2 && opened != null) {
-            watch(opened, LegacyLabels.convert(opened, (Object[]) body[2]), changing);
         }
         mutations.start();
         return new OpenedTask(opened, parts, others, body.length > 3 ? (Object[]) body[3] : NONE);
@@ -367,20 +364,6 @@ final class ProgramStateRestorer {
         }
     }
 
-    private Object stored(String resource) throws IOException, ClassNotFoundException {
-        Object value = stored.get(resource);
-        if (value == null) {
-            try (InputStream in = loader.getResourceAsStream(resource)) {
-                if (in == null) {
-                    throw new IOException("the value of a static field is missing from the job's jar");
-                }
-                value = read(in);
-            }
-            stored.put(resource, value);
-        }
-        return value;
-    }
-
     /** Assigns a value to one static field, or to a field of an enum constant (named {@code CONSTANT.field}). */
     private final class FieldSetter {
         private final char mode;
@@ -395,9 +378,7 @@ final class ProgramStateRestorer {
             this.mode = mode;
             this.key = type.concat(".").concat(name);
             this.owner = Class.forName(type, true, loader);
-            this.value = mode == TaskEnvelope.STORED
-                    ? stored(String.valueOf(value))
-                    : mode == TaskEnvelope.RECREATED ? mode : value;
+            this.value = mode == TaskEnvelope.RECREATED ? mode : value;
             int dot = name.indexOf('.');
             try {
                 this.holder = dot < 0 ? null : constant(name.substring(0, dot));

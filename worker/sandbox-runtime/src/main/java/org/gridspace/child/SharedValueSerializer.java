@@ -11,7 +11,6 @@ import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
 import java.util.Objects;
 import org.gridspace.graph.ObjectGraph;
-import org.gridspace.task.Subtasks;
 import org.gridspace.travel.LoaderObjectInputStream;
 import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.ValueOutputStream;
@@ -29,9 +28,6 @@ final class SharedValueSerializer {
         try (ObjectOutputStream out = new ValueOutputStream(bytes)) {
             out.writeObject(object);
         } catch (NotSerializableException e) {
-            if (!Subtasks.areOfProgram()) { // A legacy task, whose master may be unable to read a graph.
-                throw e;
-            }
             return Objects.requireNonNull((byte[]) withRuntimePermissions(new WriteAction(object)));
         }
         return bytes.toByteArray();

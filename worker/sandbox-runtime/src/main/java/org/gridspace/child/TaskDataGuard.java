@@ -78,14 +78,14 @@ final class TaskDataGuard implements WriteHooks {
     }
 
     /**
-     * Returns the guard of a job, or null if its master is of the previous release, which authenticates no data.
+     * Returns the guard of a job.
      *
      * @param keys the key for task data, followed by the key for named objects if this worker belongs to the job's
      *     owner; null if the job does not trust this worker
      */
-    static @Nullable TaskDataGuard of(JobJar jar, JobClassLoader loader, byte @Nullable [] keys) {
+    static TaskDataGuard of(JobJar jar, JobClassLoader loader, byte @Nullable [] keys) {
         byte[] classes = jar.entry(TaskCodeClasses.FILE);
-        return classes == null ? null : new TaskDataGuard(jar, loader, keys, TaskCodeClasses.decode(classes));
+        return new TaskDataGuard(jar, loader, keys, TaskCodeClasses.decode(classes == null ? new byte[0] : classes));
     }
 
     /**

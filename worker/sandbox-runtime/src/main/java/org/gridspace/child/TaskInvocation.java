@@ -9,7 +9,6 @@ import java.security.PrivilegedExceptionAction;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
-import org.gridspace.child.legacy.LegacyTaskSerializer;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.ObjectGraph;
@@ -91,15 +90,13 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
     }
 
     private void invoke() throws Exception {
-        OpenTaskAction opening = isLegacy() ? null : new OpenTaskAction();
-        Object body = opening == null ? LegacyTaskSerializer.read(task, loader) : open(opening);
+        OpenTaskAction opening = new OpenTaskAction();
+        Object body = open(opening);
         Object value;
         try {
             value = call(body);
         } finally {
-            if (opening != null) {
-                opening.compareLibrarySettings(); // A difference may also be the cause of an exception.
-            }
+            opening.compareLibrarySettings(); // A difference may also be the cause of an exception.
         }
 
         if (loader.usesSharedObjects()) {
@@ -107,9 +104,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         } else {
             new ResultWriter(value).call();
         }
-        if (opening != null) {
-            opening.warnAboutMutations(value);
-        }
+        opening.warnAboutMutations(value);
     }
 
     private @Nullable Object call(@Nullable Object body) throws Exception {
@@ -136,11 +131,6 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         } catch (PrivilegedActionException e) {
             throw e.getException();
         }
-    }
-
-    /** Returns whether the task uses the format of {@link LegacyTaskSerializer}, as its outcome must too. */
-    boolean isLegacy() {
-        return LegacyTaskSerializer.isFormatOf(task);
     }
 
     /**
@@ -255,10 +245,6 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
 
         @Override
         public @Nullable Void call() throws Exception {
-            if (isLegacy()) {
-                LegacyTaskSerializer.writeOutcome(value, result);
-                return null;
-            }
             try {
                 return AccessController.doPrivileged(new WriteGraphAction(value));
             } catch (PrivilegedActionException e) {

@@ -10,7 +10,7 @@ class ArchitectureTest extends ArchitectureRules {
     void child_always_importsNothingButTheJdkAndItsOwn() {
         classes()
                 .that()
-                .resideInAnyPackage("org.gridspace.child", "org.gridspace.child.legacy", "org.gridspace.child.protocol")
+                .resideInAnyPackage("org.gridspace.child", "org.gridspace.child.protocol")
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
@@ -28,7 +28,6 @@ class ArchitectureTest extends ArchitectureRules {
                         "org.gridspace.weaving",
                         "org.gridspace.child",
                         "org.gridspace.child.grid",
-                        "org.gridspace.child.legacy",
                         "org.gridspace.child.protocol")
                 .check(classesToCheck());
     }

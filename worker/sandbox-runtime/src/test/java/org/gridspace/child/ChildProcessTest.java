@@ -7,7 +7,6 @@ import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.ObjectOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.stranger.StubbornTasks;
 import org.gridspace.stranger.StubbornTasks.Endless;
 import org.gridspace.stranger.StubbornTasks.Hoarder;
+import org.gridspace.travel.TaskEnvelope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,12 +98,9 @@ class ChildProcessTest {
                 .rest(jar.toByteArray(), jar.size());
         out.send();
         assertThat(in.next(100).type()).isEqualTo(FrameType.LOADED);
-        ByteArrayOutputStream task = new ByteArrayOutputStream();
-        try (ObjectOutputStream objects = new ObjectOutputStream(task)) {
-            objects.writeObject(body);
-        }
+        byte[] task = TaskEnvelope.around(body).toByteArray();
         out.begin(FrameType.RUN).longNumber(1).longNumber(2).number(-1);
-        out.rest(task.toByteArray(), task.size()).send();
+        out.rest(task, task.length).send();
         Frame begun = in.next(100);
         assertThat(begun.type()).isEqualTo(FrameType.PRINTED);
         assertThat(begun.longNumber()).isZero();

@@ -7,10 +7,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.gridspace.testkit.CompiledSources;
 import org.gridspace.travel.TaskEnvelope;
@@ -70,16 +68,6 @@ class LostWriteWarningsTest {
     @Test
     void run_libraryWrapperFillsTheProgramsList_warns() throws Exception {
         assertThat(warningOf("listInALibraryWrapper")).contains("the List that was passed to org.graphs.Graph");
-    }
-
-    @Test
-    void convert_labelsOfThePreviousRelease_areOfTheTasksOwnFields() {
-        List<String> found = new ArrayList<>();
-        Callable<Boolean> task = () -> found.add("a");
-        Object[] labels = {new Object[] {"`found`"}, new Object[] {"shop.Main.total", "`total`"}};
-
-        assertThat(LegacyLabels.convert(task, labels))
-                .containsExactly("/arg$1", "CALL", "`found`", "shop.Main.total", "CALL", "`total`");
     }
 
     private static @Nullable String warningOf(String name) throws Exception {

@@ -9,8 +9,7 @@ import java.util.function.Predicate;
 
 /**
  * The program's packages and the classes that a task's code refers to, as determined by the master. The master stores
- * them in the task's jar, so that sandbox processes apply the same allow-list. Masters of the previous release do
- * not store this information. Immutable.
+ * them in the task's jar, so that sandbox processes apply the same allow-list.  Immutable.
  *
  * @param programPackages the packages of the program's own classes; one that ends with a dot includes its subpackages
  * @param named the binary names of the classes that the code refers to, and the {@linkplain #call calls} that it makes

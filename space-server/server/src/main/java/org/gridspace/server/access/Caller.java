@@ -88,8 +88,7 @@ final class Caller {
         UUID job = entry.job();
         if (job == null) {
             return false;
-        } else if (!JobIds.isBound(job)) {
-            return LegacyJobRules.owns(this, job);
+
         } else if (job.equals(lastOwnedJob) || JobIds.belongsTo(job, member.owner())) {
             lastOwnedJob = job;
             return true;

@@ -64,7 +64,7 @@ enum EntryKind {
     TIMING(TimingEntry.class),
     CHUNK_HOLDER(ChunkHolderEntry.class),
     THANKS(ThanksEntry.class),
-    /** The remaining entries of the previous release's masters. */
+    /** Entries that only the masters of early releases wrote, and that a space may still store. */
     DESCRIPTION(AnnouncementEntry.class, InputEntry.class);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable

@@ -12,6 +12,7 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.job.ElementCountEntry;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.LogEntry;
+import org.gridspace.job.OfferEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskResultEntry;
@@ -72,8 +73,8 @@ final class MemberEntryRules implements EntryRules {
         if (kind == EntryKind.APPLICATION || kind == EntryKind.SUPERTYPE) {
             caller.require(Right.WRITE);
         } else if (kind == EntryKind.WORKER_MESSAGE && caller.has(Right.RUN_JOBS)) {
-            if (LegacyJobRules.hasOldClass(entry)) {
-                LegacyJobRules.requireWorkerRights(caller);
+            if (entry.isOf(OfferEntry.class)) {
+                throw caller.denied("write this offer", "its class is obsolete; upgrade the worker");
             }
             limiter.admit(caller, entry, written.leaseMillis());
         } else if (kind == EntryKind.TIMING && caller.has(Right.RUN_JOBS)) {
@@ -116,9 +117,7 @@ final class MemberEntryRules implements EntryRules {
             caller.require(Right.SUBMIT_JOBS);
         }
         if (isResult(entry)) {
-            if (!LegacyJobRules.isCancellation(caller, entry)) {
-                throw resultWithoutLease();
-            }
+            throw resultWithoutLease();
         } else if (kind == EntryKind.IMITATION || kind != EntryKind.THANKS && !caller.controlsJobOf(entry)) {
             throw caller.notOwner("write", entry);
         }
@@ -186,15 +185,13 @@ final class MemberEntryRules implements EntryRules {
         if (!result.shares("job", task)) {
             return false;
         } else if (result.kind() == EntryKind.SUBTASK_RESULT) {
-            return result.shares("subtask", task)
-                    && (result.isOf(SubtaskResultEntry.class)
-                            ? result.shares("root", task)
-                            : LegacyJobRules.hasOldClass(task));
+            return result.isOf(SubtaskResultEntry.class)
+                    && result.shares("subtask", task)
+                    && result.shares("root", task);
         }
-        return result.shares("number", task)
-                && (LegacyJobRules.hasOldClass(task)
-                        || result.isOf(TaskResultEntry.class)
-                                && Objects.equals(result.value("attempt"), task.value("attempt")));
+        return result.isOf(TaskResultEntry.class)
+                && result.shares("number", task)
+                && Objects.equals(result.value("attempt"), task.value("attempt"));
     }
 
     @Override
@@ -224,7 +221,7 @@ final class MemberEntryRules implements EntryRules {
         return template;
     }
 
-    /** The name of a queue is a capability, so a template must contain it. */
+    /** The name of a queue is a capability, so a template must contain it. Obsolete task classes have none. */
     private boolean selectsLeasableTasks(EntryFields template) {
         return template.has("queue") || caller.controlsJobOf(template);
     }
@@ -236,9 +233,7 @@ final class MemberEntryRules implements EntryRules {
             return withoutJobEntries(template, fields);
         }
         caller.require(Right.RUN_JOBS);
-        if (LegacyJobRules.hasOldClass(fields)) {
-            LegacyJobRules.requireWorkerRights(caller);
-        } else if (!selectsLeasableTasks(fields)) {
+        if (!selectsLeasableTasks(fields)) {
             throw caller.denied("lease tasks with this template", "the field 'queue' must be set");
         }
         return template;

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.keys.Member;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,11 +70,6 @@ public final class SpaceAccessControl {
     /** Returns the text of the rules in effect. */
     public String text() {
         return rules.text();
-    }
-
-    /** Returns the text of the rules in a form that a client with the given newest protocol version can parse. */
-    public String textFor(int clientVersion) {
-        return clientVersion >= FeatureLevel.JOB_PROTECTION ? text() : LegacyJobRules.withoutLenders(text());
     }
 
     /** Returns whether this host runs as the given member. */

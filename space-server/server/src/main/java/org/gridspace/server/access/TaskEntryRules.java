@@ -3,6 +3,7 @@ package org.gridspace.server.access;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.task.SubtaskResultEntry;
@@ -59,11 +60,10 @@ final class TaskEntryRules implements EntryRules {
         if (kind == EntryKind.CHECKPOINT || kind == EntryKind.PROGRESS) {
             return entry.has("task", task().rootNumber());
         } else if (kind == EntryKind.TASK) {
-            EntryFields task = task();
-            return !entry.has("number")
+            return entry.isOf(QueuedTaskEntry.class)
+                    && !entry.has("number")
                     && entry.has("subtask")
-                    && entry.has("root", task.rootNumber())
-                    && (LegacyJobRules.hasOldClass(task) || !LegacyJobRules.hasOldClass(entry));
+                    && entry.has("root", task().rootNumber());
         }
         return kind == EntryKind.APPLICATION || kind == EntryKind.SHARED_VALUE;
     }
@@ -78,12 +78,7 @@ final class TaskEntryRules implements EntryRules {
             if (root != null) {
                 return new Template(template.typeId(), fields.packedWith("root", root), template.conditions());
             }
-        } else if (kind == EntryKind.SUBTASK_RESULT
-                        && !hasRoot
-                        && fields.has("subtask")
-                        && LegacyJobRules.hasOldClass(task())
-                || kind == EntryKind.PROGRESS && use == Use.READ
-                || mayChange(fields)) {
+        } else if (kind == EntryKind.PROGRESS && use == Use.READ || mayChange(fields)) {
             return template;
         }
         throw refusal(use == Use.TAKE ? "take" : "read", fields);

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes how many slots of which workers a space could use. In doubt, it assumes more. Confined to one thread. */
 final class DemandEstimator {
-    /** The task entries of the previous release add a multiple of this number to the Java version. */
-    private static final int JAVA_OFFSET = 1_000;
 
     private final @Nullable MemberCredentials credentials;
     private Map<ByteBuffer, JobProfile> profiles = Map.of();
@@ -81,7 +79,7 @@ final class DemandEstimator {
         List<Row> topLevel = tasks.stream().filter(task -> !isSubtask(task)).toList();
         for (List<Row> alike : groups(topLevel, "queue", "java").values()) {
             String queue = FieldValues.text(alike.get(0), "queue");
-            int java = (int) FieldValues.number(alike.get(0), "java", Integer.MAX_VALUE) % JAVA_OFFSET;
+            int java = (int) FieldValues.number(alike.get(0), "java", Integer.MAX_VALUE);
             boolean mustBeTrusted =
                     queue != null && !queue.equals(TaskQueues.OPEN) && !TaskBatch.isContinuationQueue(queue);
             var slots = new SlotCount(alike.size(), wait ? alike.size() : 0);

@@ -16,18 +16,11 @@ record JobCensus(List<Job> jobs, int otherTasks, boolean hasOtherJobs, List<Row>
     /**
      * The entries of one job.
      *
-     * @param announcement null unless the master is of the previous release
+     *
      * @param status null while the job is too young to have one
      * @param queued a sample of the tasks that no worker has leased
      * @param leased a sample of the other tasks
      * @param moreQueued the estimated number of queued tasks beyond the sample; {@code moreLeased} is similar
      */
-    record Job(
-            Row entry,
-            @Nullable Row announcement,
-            @Nullable Row status,
-            List<Row> queued,
-            List<Row> leased,
-            int moreQueued,
-            int moreLeased) {}
+    record Job(Row entry, @Nullable Row status, List<Row> queued, List<Row> leased, int moreQueued, int moreLeased) {}
 }

@@ -24,25 +24,21 @@ final class JobEntryCounter {
 
     private final EntryClassView jobs;
     private final EntryClassView tasks;
-    private final EntryClassView announcements;
+
     private final EntryClassView statuses;
     private final EntryClassView credits;
 
     JobEntryCounter(SpaceEngine engine) {
-        jobs = view(engine, "JobEntry", "JobSpecEntry");
-        tasks = view(engine, "QueuedTaskEntry", "TaskEntry", "LaterTaskEntry", "GrantedTaskEntry");
-        announcements = view(engine, "AnnouncementEntry");
+        jobs = view(engine, "JobSpecEntry");
+        tasks = view(engine, "QueuedTaskEntry");
+
         statuses = view(engine, "StatusEntry");
         credits = view(engine, "ThanksEntry");
     }
 
     /** The names of entry classes never change. A space without jobs need not load the classes. */
-    private static EntryClassView view(SpaceEngine engine, String... simpleNames) {
-        List<String> names = new ArrayList<>();
-        for (String name : simpleNames) {
-            names.add("org.gridspace.job.".concat(name));
-        }
-        return new EntryClassView(engine, Set.copyOf(names));
+    private static EntryClassView view(SpaceEngine engine, String simpleName) {
+        return new EntryClassView(engine, Set.of("org.gridspace.job.".concat(simpleName)));
     }
 
     /** Returns a number that changes whenever the next census might differ from the last. */
@@ -78,7 +74,6 @@ final class JobEntryCounter {
             int i = counted.size();
             counted.add(new JobCensus.Job(
                     job.getValue(),
-                    newest(announcements, job.getKey()),
                     newest(statuses, job.getKey()),
                     queued.byJob.get(i),
                     leased.byJob.get(i),

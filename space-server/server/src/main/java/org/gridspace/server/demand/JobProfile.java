@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.discovery.WorkerNeeds;
 import org.gridspace.discovery.WorkerNeeds.Purpose;
-import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
@@ -18,12 +17,11 @@ import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.engine.EntryClassView.Row;
 import org.jspecify.annotations.Nullable;
 
-/** The requirements that hold for all tasks of a job. They come from the entries that only its master writes. Immutable. */
+/** The requirements that hold for all tasks of a job. They come from the entry that only its master writes. Immutable. */
 final class JobProfile {
     /** A demand omits further labels or trusted owners, and thus admits more workers. */
     private static final int MAX_NAMES = 8;
 
-    private final Purpose purpose;
     private final Owner owner;
     private final String user;
     private final String sandbox;
@@ -31,42 +29,33 @@ final class JobProfile {
     private final boolean isForTrustedWorkersOnly;
     private final @Nullable JobNeeds offered;
 
-    /** Reads a job's entries, and verifies its signature if there are credentials. */
+    /** Reads a job's entry, and verifies its signature if there are credentials. */
     JobProfile(JobCensus.Job job, @Nullable MemberCredentials credentials) {
-        boolean isLegacy = !job.entry().isOf(JobSpecEntry.class);
-        Row details = Objects.requireNonNullElse(isLegacy ? job.announcement() : null, job.entry());
-        JobSpecEntry spec = decode(job.entry(), details);
+        JobSpecEntry spec = decode(job.entry());
         var claimed = new Owner(String.valueOf(spec.owner), Objects.requireNonNullElse(spec.user, "somebody"));
-        purpose = isLegacy ? Purpose.LEGACY_TASKS : Purpose.TASKS;
-        owner = Owner.behind(credentials, statement(spec, isLegacy), spec.attestation, claimed);
+        owner = Owner.behind(credentials, spec.statement(), spec.attestation, claimed);
         user = spec.owner == null ? "" : claimed.key();
         sandbox = SandboxDemand.of(String.valueOf(spec.sandbox))
                 .map(SandboxDemand::toString)
                 .orElse("");
         trusted = trustedOwners(owner, Objects.requireNonNullElse(spec.trustedOwners, ""));
-        isForTrustedWorkersOnly = FieldValues.isTrue(details, "trustedWorkersOnly");
+        isForTrustedWorkersOnly = FieldValues.isTrue(job.entry(), "trustedWorkersOnly");
         offered = spec.needs().orElse(null);
     }
 
-    @SuppressWarnings("deprecation")
-    private static String statement(JobSpecEntry spec, boolean isLegacy) {
-        return isLegacy ? AnnouncementEntry.words(spec) : spec.statement();
-    }
-
-    /** An announcement of the previous release has the same fields as those that a current job entry has gained. */
-    private static JobSpecEntry decode(Row entry, Row details) {
+    private static JobSpecEntry decode(Row entry) {
         var spec = new JobSpecEntry();
         spec.job = id(FieldValues.text(entry, "job"));
         spec.owner = FieldValues.text(entry, "owner");
         spec.sandbox = FieldValues.text(entry, "sandbox");
-        spec.user = FieldValues.text(details, "user");
-        spec.keyId = FieldValues.text(details, "keyId");
-        spec.attestation = FieldValues.bytes(details, "attestation");
-        spec.trustedOwners = FieldValues.text(details, "trustedOwners");
-        spec.labels = FieldValues.text(details, "labels");
-        spec.memoryBytes = FieldValues.number(details, "memoryBytes", Long.MAX_VALUE);
-        spec.slots = (int) FieldValues.number(details, "slots", Short.MAX_VALUE);
-        spec.quorum = (int) FieldValues.number(details, "quorum", Short.MAX_VALUE);
+        spec.user = FieldValues.text(entry, "user");
+        spec.keyId = FieldValues.text(entry, "keyId");
+        spec.attestation = FieldValues.bytes(entry, "attestation");
+        spec.trustedOwners = FieldValues.text(entry, "trustedOwners");
+        spec.labels = FieldValues.text(entry, "labels");
+        spec.memoryBytes = FieldValues.number(entry, "memoryBytes", Long.MAX_VALUE);
+        spec.slots = (int) FieldValues.number(entry, "slots", Short.MAX_VALUE);
+        spec.quorum = (int) FieldValues.number(entry, "quorum", Short.MAX_VALUE);
         return spec;
     }
 
@@ -106,7 +95,7 @@ final class JobProfile {
         JobNeeds more = Objects.requireNonNullElse(offered, JobNeeds.NONE);
         List<String> labels = more.labels().stream().limit(MAX_NAMES).toList();
         return new WorkerNeeds(
-                purpose,
+                Purpose.TASKS,
                 owner.key(),
                 owner.name(),
                 user,

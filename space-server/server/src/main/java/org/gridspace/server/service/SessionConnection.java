@@ -2,6 +2,7 @@ package org.gridspace.server.service;
 
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.keys.Member;
 import org.gridspace.server.access.AccessRefusedException;
@@ -147,7 +148,7 @@ public final class SessionConnection {
                 counted(
                         command,
                         (outcome, now) -> port.send(
-                                new Reply.AccessIs(sequence, service.permits().textFor(port.newestVersion())))));
+                                new Reply.AccessIs(sequence, service.permits().text()))));
     }
 
     private void handleAllowed(Request request) throws WireFormatException {
@@ -165,6 +166,14 @@ public final class SessionConnection {
             String detail = "this request requires protocol version " + since.applyAsInt(request)
                     + ", which the space does not support yet";
             refuse(request.sequence(), Refusal.BAD_REQUEST, detail);
+            return;
+        }
+        if (request instanceof Request.DefineType define && isObsoleteUseOfJobs(define.type())) {
+            refuse(
+                    request.sequence(),
+                    Refusal.BAD_REQUEST,
+                    "this process uses a release of Gridspace whose jobs this grid no longer runs;"
+                            + " start it with the current jars, with which a program runs unchanged");
             return;
         }
         if (request instanceof Request.Ask || request instanceof Request.Introduce) {
@@ -216,6 +225,12 @@ public final class SessionConnection {
     }
 
     /** Handles a request that matters only for inspection and therefore needs no command in the log. */
+    /** Every master and worker defines the class of jobs first. Without this refusal, an old master would wait forever. */
+    private boolean isObsoleteUseOfJobs(EntryType type) {
+        return port.newestVersion() < FeatureLevel.JOB_PROTECTION
+                && type.className().equals("org.gridspace.job.JobEntry");
+    }
+
     private void inspect(Request request) {
         long sequence = request.sequence();
         if (request instanceof Request.Introduce introduce) {

@@ -346,39 +346,20 @@ class JobProtectionTest extends JobScenario {
         assertAccepted(connect(Role.USER, ClientPreface.FOR_CHUNKS).ask(n -> new PieceRequest.Drop(n, names)));
     }
 
-    @Test
-    void jobOfThePreviousRelease_belongsToTheWriterOfItsEntry() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"LENDER", "WORKER", "USER"})
+    @SuppressWarnings("deprecation")
+    void storedJobOfAnEarlyRelease_isOnlyAnAdministratorsToChange(Role role) throws Exception {
         UUID old = UUID.randomUUID();
-        RawSession worker = open(Role.WORKER);
-        ada.put(CodeEntry.template(old, "hash", 0));
-        long entry = ada.put(JobEntry.template(old));
-        ada.put(TaskEntry.template(old, 0));
-        ada.put(TaskEntry.template(old, 1));
-        for (RawSession other : List.of(worker, open(Role.USER))) {
-            assertDenied(other.write(JobEntry.template(old)));
-            assertDenied(other.write(ControlEntry.cancelJob(old)));
-            assertDenied(other.write(ResultEntry.of(old, 0, ResultEntry.Kind.CANCELLED)));
-            assertDenied(other.take(TaskEntry.template(old, 0)));
-            assertDenied(other.cancel(entry));
-        }
-        assertAccepted(worker.write(OfferEntry.template(old), 3_000));
-        long lease = worker.lease(new TaskEntry());
-        assertAccepted(worker.cancel(worker.put(TaskAttempt.template(old, 0))));
-        assertDenied(worker.commit(lease, ResultEntry.of(old, 1, ResultEntry.Kind.RETURNED)));
-        assertAccepted(worker.commit(lease, ResultEntry.of(old, 0, ResultEntry.Kind.RETURNED)));
+        RawSession member = open(role);
+        long entry = admin.put(JobEntry.template(old));
+        admin.put(TaskEntry.template(old, 0));
 
-        assertAccepted(ada.takeAll(TaskEntry.template(old, 1)));
-        assertDenied(ada.write(ResultEntry.of(old, 1, ResultEntry.Kind.RETURNED)));
-        ada.put(ResultEntry.of(old, 1, ResultEntry.Kind.CANCELLED));
-        assertAccepted(ada.cancel(entry));
-        assertDenied(worker.takeAll(ResultEntry.template(old)));
-        assertAccepted(ada.takeAll(ResultEntry.template(old)));
-    }
-
-    @Test
-    void accessRules_forAClientOfThePreviousRelease_nameNoLenders() {
-        SpaceAccessControl permits = SpaceAccessControl.unsecured();
-        assertThat(AccessRules.parse(permits.textFor(4)).namesLenders()).isTrue();
-        assertThat(AccessRules.parse(permits.textFor(3)).namesLenders()).isFalse();
+        assertDenied(member.write(JobEntry.template(UUID.randomUUID())));
+        assertDenied(member.write(ResultEntry.of(old, 0, ResultEntry.Kind.CANCELLED)));
+        assertDenied(member.write(OfferEntry.template(old), 3_000));
+        assertDenied(member.match(MatchKind.TAKE, 0, member.template(new TaskEntry()), LONG));
+        assertDenied(member.cancel(entry));
+        assertAccepted(admin.take(TaskEntry.template(old, 0)));
     }
 }

@@ -26,7 +26,6 @@ import org.gridspace.insight.Question;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.ResultEntry;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.keys.Role;
@@ -161,15 +160,12 @@ class LenderRightsTest extends JobScenario {
     /** Puts an entry into the space in the regular way, and returns its ID. */
     private long plant(Entry entry, UUID job) throws Exception {
         Entry task;
-        if (entry instanceof SubtaskResult) {
-            var old = new TaskEntry();
-            old.job = job;
-            old.subtask = 9L;
-            task = old;
-        } else if (entry instanceof SubtaskResultEntry) {
+        if (entry instanceof SubtaskResultEntry) {
             task = subtask(job, 0, 9);
-        } else if (entry instanceof ResultEntry) {
-            task = entry instanceof TaskResultEntry ? task(job, 0) : TaskEntry.template(job, 0);
+        } else if (entry instanceof TaskResultEntry) {
+            task = task(job, 0);
+        } else if (entry instanceof SubtaskResult || entry instanceof ResultEntry) {
+            return ada.put(tile(job)); // nobody can write these obsolete results
         } else {
             return ada.put(entry);
         }

@@ -27,7 +27,6 @@ import org.gridspace.client.SpaceTransactions;
 import org.gridspace.client.piece.BlobOutputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.job.JobEntry;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
@@ -102,12 +101,6 @@ class RightsTest {
                 Map.entry("transactions", space -> commit(space)),
                 Map.entry("write submit-jobs", space -> space.write(JobEntry.template(JOB), null, LONG)),
                 Map.entry("write submit-jobs run-jobs", space -> openScope(space.client())),
-                Map.entry(
-                        "read write take transactions",
-                        space -> space.client()
-                                .takeHeld(new LaterTaskEntry(), 0, LONG)
-                                .future()
-                                .get()),
                 Map.entry(
                         "administer",
                         space -> space.client()

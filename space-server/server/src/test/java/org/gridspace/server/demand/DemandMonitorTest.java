@@ -23,12 +23,9 @@ import org.gridspace.client.SpaceTransactions;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.discovery.SpaceDemand.Want;
-import org.gridspace.job.AnnouncementEntry;
-import org.gridspace.job.GrantedTaskEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskEntry;
@@ -199,39 +196,15 @@ class DemandMonitorTest {
     }
 
     @Test
-    void tasks_ofThePreviousRelease_count() throws Exception {
-        AnnouncementEntry announcement = AnnouncementEntry.template(job);
-        announcement.user = "Ada";
-        JobEntry entry = JobEntry.template(job);
-        entry.owner = "ada";
-        write(announcement);
-        write(entry);
-        write(TaskEntry.template(job, 0));
-        write(LaterTaskEntry.of(TaskEntry.template(job, 1), 1_017));
-        write(LaterTaskEntry.of(TaskEntry.template(job, 2), 21));
+    @SuppressWarnings("deprecation")
+    void storedJob_ofAnEarlyRelease_callsNoWorker() throws Exception {
+        UUID old = UUID.randomUUID();
+        write(JobEntry.template(old));
+        write(TaskEntry.template(old, 0));
+        write(spec());
+        write(task(job, 0));
 
-        awaitWants("2:2:legacy_" + ADA, "1:1:legacy_tasks:ada:Ada:ada::21:::0:1:1");
-    }
-
-    @Test
-    void jobWithOffers_ofThePreviousRelease_waitsUntilItsTasksAreLeased() throws Exception {
-        AnnouncementEntry announcement = AnnouncementEntry.template(job);
-        announcement.ask(new JobNeeds(Set.of("gpu"), 0, 1, 1));
-        StatusEntry status = StatusEntry.template(job);
-        status.submitted = 1;
-        write(announcement);
-        write(JobEntry.template(job));
-        write(status);
-        String needs = "legacy_tasks:null:somebody:::0::gpu:0:1:1";
-        awaitWants("1:1:" + needs);
-
-        write(GrantedTaskEntry.of(TaskEntry.template(job, 0), 2_017, "worker"));
-        Held<GrantedTaskEntry> held =
-                client.takeHeld(new GrantedTaskEntry(), 0, LONG).future().get().orElseThrow();
-        awaitWants("1:0:" + needs);
-
-        held.release().get();
-        awaitWants("1:1:" + needs);
+        awaitWants("1:1:" + ADA);
     }
 
     @Test

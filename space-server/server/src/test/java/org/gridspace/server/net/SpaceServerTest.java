@@ -19,7 +19,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.codec.EntryCodec;
 import org.gridspace.entry.EntryType;
+import org.gridspace.job.JobEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.contract.Bag;
 import org.gridspace.server.contract.Note;
@@ -69,6 +71,22 @@ class SpaceServerTest {
                 .hasMessageContaining("127.0.0.1:" + port);
         server.close();
         servers.add(SpaceServer.start(same));
+    }
+
+    @Test
+    void jobs_ofAClientTwoReleasesOld_areRefusedWithTheRemedy() throws Exception {
+        SpaceServer server = start(ConnectionLimits.standard());
+        var define = new Request.DefineType(2, new EntryCodec().typeOf(JobEntry.class));
+        try (var old = new RawClient(server.address()).greet(3)) {
+            old.send(new Request.OpenSession(1, 1, 1, 30_000), define, new Request.DefineType(3, BLOB));
+            Reply reply = old.next();
+            while (reply.sequence() != define.sequence()) {
+                reply = old.next();
+            }
+
+            assertThat(((Reply.Refused) reply).detail()).contains("current jars");
+            assertThat(old.next()).isInstanceOf(Reply.TypeDefined.class);
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -23,17 +24,15 @@ import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobEntry;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.TaskAttempt;
 
 /**
  * Cancels a job from outside the program that submitted it. This class first asks that program (the master) to cancel
- * the job. A master does not react if it has exited, hangs or runs the first Gridspace release. In that case, this
+ * the job. A master does not react if it has exited or hangs. In that case, this
  * class cancels the tasks one by one, as the master would, and removes the job's entry so that no worker continues the
  * job. Confined to one thread.
  */
@@ -44,10 +43,6 @@ public final class JobCanceller {
     private static final Duration REPORT_LEASE = Duration.ofHours(1);
     /** The time to keep cancelling tasks; longer than a worker needs to stop a task. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
-
-    /** The entry classes of tasks. The last two are those of the previous release. */
-    private static final List<Class<? extends Entry>> TASK_TYPES =
-            List.of(QueuedTaskEntry.class, LaterTaskEntry.class, TaskEntry.class);
 
     private static final int BATCH_SIZE = 100;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -116,29 +111,26 @@ public final class JobCanceller {
      */
     private int withdraw() throws InterruptedException {
         int count = 0;
-        for (Class<? extends Entry> type : TASK_TYPES) {
-            for (List<Held<? extends Entry>> batch = lease(type); !batch.isEmpty(); batch = lease(type)) {
-                List<CompletableFuture<?>> commits = new ArrayList<>();
-                for (Held<? extends Entry> task : batch) {
-                    List<ResultEntry> result = cancelled(task.entry());
-                    commits.add(task.commit(result, LEASE.toMillis()));
-                    count += task.entry() instanceof QueuedTaskEntry queued && queued.count != null
-                            ? queued.count
-                            : result.size();
-                }
-                await(CompletableFuture.allOf(commits.toArray(CompletableFuture[]::new)));
+        for (List<Held<QueuedTaskEntry>> batch = lease(); !batch.isEmpty(); batch = lease()) {
+            List<CompletableFuture<?>> commits = new ArrayList<>();
+            for (Held<QueuedTaskEntry> task : batch) {
+                List<ResultEntry> result = cancelled(task.entry());
+                commits.add(task.commit(result, LEASE.toMillis()));
+                count += Objects.requireNonNullElse(task.entry().count, result.size());
             }
+            await(CompletableFuture.allOf(commits.toArray(CompletableFuture[]::new)));
         }
         return count;
     }
 
     /** Leases some of the queued tasks, because a space accepts a result only under the lease of its task. */
-    private List<Held<? extends Entry>> lease(Class<? extends Entry> type) throws InterruptedException {
-        List<CompletableFuture<? extends Optional<? extends Held<? extends Entry>>>> takes = new ArrayList<>();
+    private List<Held<QueuedTaskEntry>> lease() throws InterruptedException {
+        List<CompletableFuture<Optional<Held<QueuedTaskEntry>>>> takes = new ArrayList<>();
         for (int i = 0; i < BATCH_SIZE; i++) {
-            takes.add(client.takeHeldBy(queryForJob(type), 0, LEASE.toMillis()).future());
+            takes.add(client.takeHeldBy(queryForJob(QueuedTaskEntry.class), 0, LEASE.toMillis())
+                    .future());
         }
-        List<Held<? extends Entry>> leased = new ArrayList<>();
+        List<Held<QueuedTaskEntry>> leased = new ArrayList<>();
         for (var take : takes) {
             await(take).ifPresent(leased::add);
         }
@@ -157,12 +149,8 @@ public final class JobCanceller {
     }
 
     /** Returns the result that cancels a task; none for a subtask. */
-    private List<ResultEntry> cancelled(Entry leased) {
-        if (leased instanceof QueuedTaskEntry task) {
-            return task.number == null ? List.of() : List.of(TaskResultEntry.of(task, ResultEntry.Kind.CANCELLED));
-        }
-        Integer number = leased instanceof TaskEntry plain ? plain.number : ((LaterTaskEntry) leased).number;
-        return number == null ? List.of() : List.of(ResultEntry.of(job, number, ResultEntry.Kind.CANCELLED));
+    private static List<ResultEntry> cancelled(QueuedTaskEntry task) {
+        return task.number == null ? List.of() : List.of(TaskResultEntry.of(task, ResultEntry.Kind.CANCELLED));
     }
 
     /**
@@ -184,18 +172,9 @@ public final class JobCanceller {
 
     /** Returns whether any task is still queued or leased by a worker, waiting briefly for leased ones. */
     private boolean isAnyLeft() throws InterruptedException {
-        Duration moment = Duration.ofMillis(300);
-        for (Class<? extends Entry> type : TASK_TYPES) {
-            if (isThere(type, moment)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean isThere(Class<? extends Entry> type, Duration timeout) throws InterruptedException {
+        Duration timeout = Duration.ofMillis(300);
         long start = System.nanoTime();
-        Optional<?> found = space.readIfExists(queryForJob(type), timeout);
+        Optional<?> found = space.readIfExists(queryForJob(QueuedTaskEntry.class), timeout);
         return found.isPresent() || System.nanoTime() - start >= timeout.toNanos(); // a held entry makes the read block
     }
 

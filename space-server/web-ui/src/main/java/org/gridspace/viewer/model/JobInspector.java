@@ -8,20 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
-import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.ElementCountEntry;
-import org.gridspace.job.JobEntry;
-import org.gridspace.job.LaterTaskEntry;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
-import org.gridspace.job.TaskEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,11 +93,9 @@ public final class JobInspector {
         }
         readSpecs(space, census);
         readStatuses(space, census);
-        TaskLeases leases = TaskLeases.read(
-                space,
-                Stream.<Class<?>>of(QueuedTaskEntry.class, TaskEntry.class, LaterTaskEntry.class)
-                        .filter(type -> !specs.isEmpty() && census.entries(type) > 0)
-                        .toList());
+        TaskLeases leases = specs.isEmpty() || census.entries(QueuedTaskEntry.class) == 0
+                ? new TaskLeases(List.of(), true)
+                : TaskLeases.read(space);
         neglected = neglected(space, census);
         clients.refresh(space); // last, so that it includes the clients that the entries name
         SpaceSessions sessions = clients.sessions(figures.nowMillis());
@@ -111,15 +105,11 @@ public final class JobInspector {
 
     private void readSpecs(SpaceClient space, Census census) throws Exception {
         Map<UUID, RowFields> entries =
-                census.entries(JobEntry.class) == 0 ? Map.of() : latest(space, JobEntry.class, 0);
-        Map<UUID, RowFields> announcements =
-                specs.keySet().containsAll(entries.keySet()) ? Map.of() : latest(space, AnnouncementEntry.class, 0);
+                census.entries(JobSpecEntry.class) == 0 ? Map.of() : latest(space, JobSpecEntry.class, 0);
         Map<UUID, JobSpec> fresh = new LinkedHashMap<>();
         for (Map.Entry<UUID, RowFields> job : entries.entrySet()) {
             JobSpec known = specs.get(job.getKey());
-            fresh.put(
-                    job.getKey(),
-                    known != null ? known : JobSpec.read(space, job.getValue(), announcements.get(job.getKey())));
+            fresh.put(job.getKey(), known != null ? known : JobSpec.read(space, job.getValue()));
         }
         specs = fresh;
     }

@@ -2,29 +2,25 @@ package org.gridspace.viewer.model;
 
 import java.util.Objects;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.job.AnnouncementEntry;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
 import org.gridspace.job.SandboxDemand;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The content of an open job's entry. Immutable.
  *
  * @param writtenMillis when that entry was written, in space time; 0 if unknown
  * @param owner the owner to whom workers charge the job
- * @param fields the entry's fields, and for a job of the previous release those of its announcement
- * @param isCurrent whether the job's master runs this release
+ * @param fields the entry's fields
+ *
  */
-record JobSpec(long writtenMillis, Owner owner, JobSpecEntry fields, boolean isCurrent) {
+record JobSpec(long writtenMillis, Owner owner, JobSpecEntry fields) {
     private static final String[] LONG_FIELDS = {"labels", "trustedOwners", "attestation"};
 
-    /** Reads a job's entry. Only a master of the previous release writes an announcement. */
-    static JobSpec read(SpaceClient space, RowFields listed, @Nullable RowFields announcement) throws Exception {
+    /** Reads a job's entry.  */
+    static JobSpec read(SpaceClient space, RowFields listed) throws Exception {
         RowFields job = listed.completed(space, LONG_FIELDS);
-        boolean isCurrent = job.type().className().equals(JobSpecEntry.class.getName());
-        RowFields details = isCurrent || announcement == null ? job : announcement.completed(space, LONG_FIELDS);
         var fields = new JobSpecEntry();
         fields.job = job.job();
         fields.name = job.text("name");
@@ -34,18 +30,18 @@ record JobSpec(long writtenMillis, Owner owner, JobSpecEntry fields, boolean isC
         fields.trustedOwners = job.text("trustedOwners");
         // A list that was cut short does not prove that a worker is untrusted.
         fields.trustedWorkersOnly = job.isTrue("trustedWorkersOnly") && !job.isCutOff("trustedOwners");
-        fields.user = details.text("user");
-        fields.priority = details.integer("priority");
-        fields.labels = details.text("labels");
-        fields.memoryBytes = details.number("memoryBytes");
-        fields.slots = details.integer("slots");
-        fields.quorum = details.integer("quorum");
+        fields.user = job.text("user");
+        fields.priority = job.integer("priority");
+        fields.labels = job.text("labels");
+        fields.memoryBytes = job.number("memoryBytes");
+        fields.slots = job.integer("slots");
+        fields.quorum = job.integer("quorum");
         Owner owner = Owner.behind(
                 space.credentials(),
-                isCurrent ? fields.statement() : AnnouncementEntry.words(fields),
-                details.bytes("attestation"),
+                fields.statement(),
+                job.bytes("attestation"),
                 new Owner(String.valueOf(fields.owner), Objects.requireNonNullElse(fields.user, "unknown")));
-        return new JobSpec(job.row().writtenMillis(), owner, fields, isCurrent);
+        return new JobSpec(job.row().writtenMillis(), owner, fields);
     }
 
     int priority() {
@@ -64,6 +60,6 @@ record JobSpec(long writtenMillis, Owner owner, JobSpecEntry fields, boolean isC
                 SandboxDemand.of(String.valueOf(fields.sandbox)).orElse(SandboxDemand.PROCESS),
                 String.valueOf(fields.owner),
                 fields.needs().orElse(null),
-                isCurrent ? fields : null);
+                fields);
     }
 }

@@ -10,6 +10,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
+import org.gridspace.job.QueuedTaskEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,14 +31,10 @@ record TaskLeases(List<Lease> all, boolean isComplete) {
      */
     record Lease(UUID job, @Nullable Integer number, int tasks, long client) {}
 
-    /** Reads the leases of the entries of the given task classes. */
-    static TaskLeases read(SpaceClient space, List<Class<?>> classes) throws Exception {
+    /** Reads the leases of all tasks. */
+    static TaskLeases read(SpaceClient space) throws Exception {
         List<Lease> leases = new ArrayList<>();
-        TreeSet<Long> held = classes.isEmpty() ? new TreeSet<>() : held(space);
-        boolean isComplete = true;
-        for (Class<?> type : classes) {
-            isComplete &= collect(space, type, held, leases);
-        }
+        boolean isComplete = collect(space, held(space), leases);
         return new TaskLeases(List.copyOf(leases), isComplete);
     }
 
@@ -60,12 +57,11 @@ record TaskLeases(List<Lease> all, boolean isComplete) {
     }
 
     /** Starts each page at the next held entry. Tasks are taken in order, so one page usually covers many of them. Returns whether all were read. */
-    private static boolean collect(SpaceClient space, Class<?> type, TreeSet<Long> held, List<Lease> leases)
-            throws Exception {
+    private static boolean collect(SpaceClient space, TreeSet<Long> held, List<Lease> leases) throws Exception {
         Long next = held.isEmpty() ? null : held.first();
         for (int page = 0; page < MAX_PAGES && next != null; page++) {
             int rows = Math.min(Question.MOST_LINES, 2 * held.tailSet(next).size());
-            Answer.Page found = RowFields.page(space, type, next - 1, rows);
+            Answer.Page found = RowFields.page(space, QueuedTaskEntry.class, next - 1, rows);
             for (RowFields task : RowFields.in(space, found)) {
                 Row.Hold hold = task.row().hold();
                 UUID job = hold.keeping() == Row.Keeping.TAKEN ? task.job() : null;

@@ -1,12 +1,9 @@
 package org.gridspace.viewer.model;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
@@ -15,16 +12,12 @@ import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 import org.gridspace.job.ControlEntry;
-import org.gridspace.job.GrantedTaskEntry;
-import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobKeyRequestEntry;
 import org.gridspace.job.JobSpecEntry;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.job.ThanksEntry;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
@@ -32,19 +25,12 @@ import org.gridspace.viewer.diagnosis.FieldValueFormat;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
 import org.gridspace.viewer.diagnosis.WaitDiagnosis;
 import org.gridspace.viewer.diagnosis.WaitExplainer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a program is waiting for a task's result or a worker is waiting for a task. The cause of such a wait
  * lies with the tasks and workers rather than with the template of the blocked take. Immutable.
  */
 final class TaskWaitAnalyzer {
-    /** The class names of task entries. */
-    static final Set<String> CLASSES = Set.of(
-            QueuedTaskEntry.class.getName(),
-            TaskEntry.class.getName(),
-            LaterTaskEntry.class.getName(),
-            GrantedTaskEntry.class.getName());
 
     private static final String JOB = "job";
 
@@ -56,16 +42,11 @@ final class TaskWaitAnalyzer {
 
     /** The first page of a job's tasks, in order. */
     private record Tasks(List<Row> rows, Map<Integer, EntryType> types, boolean all) {
-        Tasks and(Tasks others) {
-            Map<Integer, EntryType> allTypes = new HashMap<>(types);
-            allTypes.putAll(others.types);
-            return new Tasks(Stream.concat(rows.stream(), others.rows.stream()).toList(), allTypes, all && others.all);
-        }
 
         /** Returns the Java feature version that the first task requires. */
         int java() {
             String java = text("java");
-            return java.isEmpty() ? QueuedTaskEntry.OLDEST_JAVA : LaterTaskEntry.feature(Integer.parseInt(java));
+            return java.isEmpty() ? QueuedTaskEntry.OLDEST_JAVA : Integer.parseInt(java);
         }
 
         List<Row> free() {
@@ -104,7 +85,7 @@ final class TaskWaitAnalyzer {
         boolean waits = found.asked().number() != 0;
         if (found.fits() > 0) {
             return CompletableFuture.completedFuture(explainer.verdict());
-        } else if (waits && CLASSES.contains(className)) {
+        } else if (waits && className.equals(QueuedTaskEntry.class.getName())) {
             return CompletableFuture.completedFuture(explainer.because(
                     WaitDiagnosis.OK,
                     found.there() == 0
@@ -146,10 +127,8 @@ final class TaskWaitAnalyzer {
     }
 
     private CompletableFuture<WaitDiagnosis> ofResult(SpaceClient space, Cell job, WaitExplainer explainer) {
-        CompletableFuture<Tasks> all = rows(space, QueuedTaskEntry.class, job)
-                .thenCombine(rows(space, LaterTaskEntry.class, job), Tasks::and) // of the previous release
-                .thenCombine(rows(space, TaskEntry.class, job), Tasks::and);
-        return rows(space, JobEntry.class, job)
+        CompletableFuture<Tasks> all = rows(space, QueuedTaskEntry.class, job);
+        return rows(space, JobSpecEntry.class, job)
                 .thenCombine(
                         all,
                         (jobs, tasks) -> jobs.rows.isEmpty() ? explainer.verdict() : ofTasks(tasks, jobs, explainer));
@@ -183,18 +162,16 @@ final class TaskWaitAnalyzer {
         return " of the job “" + name + "”";
     }
 
-    /** Returns the fields of a job's entry that say whom it trusts, or null for a job of an earlier release. */
-    private static @Nullable JobSpecEntry specOf(Tasks jobs) {
-        Optional<Cell> owners = jobs.cell("trustedOwners");
-        if (owners.isEmpty()) {
-            return null;
-        }
+    /** Returns the fields of a job's entry that say whom it trusts. */
+    private static JobSpecEntry specOf(Tasks jobs) {
         var spec = new JobSpecEntry();
         spec.user = jobs.text("user");
         spec.trustedOwners = jobs.text("trustedOwners");
         // A list that was cut short does not prove that a worker is untrusted.
         spec.trustedWorkersOnly = jobs.text("trustedWorkersOnly").equals("true")
-                && FieldValueFormat.of(owners.get()).whole();
+                && jobs.cell("trustedOwners")
+                        .filter(owners -> FieldValueFormat.of(owners).whole())
+                        .isPresent();
         return spec;
     }
 

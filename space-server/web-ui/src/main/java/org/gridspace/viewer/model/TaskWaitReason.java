@@ -28,21 +28,21 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
      * @param level the minimum sandbox level
      * @param owner the owner named in the task entries
      * @param needs further requirements; null unless the tasks are assigned to specific workers
-     * @param spec the job's entry, or null if its master is of an earlier release
+     * @param spec the job's entry
      */
     record Requirements(
             int java,
             SandboxDemand level,
             String owner,
             @Nullable JobNeeds needs,
-            @Nullable JobSpecEntry spec) {
+            JobSpecEntry spec) {
         private boolean isForTrustedWorkersOnly() {
-            return spec != null && Boolean.TRUE.equals(spec.trustedWorkersOnly);
+            return Boolean.TRUE.equals(spec.trustedWorkersOnly);
         }
 
         /** Returns whether the job lets a worker run its tasks. In a secured grid, an owner's key is its name. */
         private boolean admits(GridWorker worker) {
-            if (spec == null || !isForTrustedWorkersOnly()) {
+            if (!isForTrustedWorkersOnly()) {
                 return true;
             }
             String key = Owner.of(worker.attributes().get(Owner.ATTRIBUTE)).key();
@@ -74,7 +74,7 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
                     "Start a worker of the job's owner, or name another owner with the job option trust.");
         }
         TaskWaitReason ofAll = among(admitted, wait, running, demand, obstacle);
-        if (demand.spec() == null || ofAll.isBad()) {
+        if (ofAll.isBad()) {
             return ofAll;
         }
         List<GridWorker> current = admitted.stream()

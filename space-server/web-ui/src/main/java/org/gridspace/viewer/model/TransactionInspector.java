@@ -9,6 +9,7 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
+import org.gridspace.job.QueuedTaskEntry;
 
 /** Lists the open transactions of a space and finds those that have held entries for at least a few seconds. */
 final class TransactionInspector {
@@ -45,7 +46,7 @@ final class TransactionInspector {
         var lines = new ArrayList<TransactionSummary>();
         for (Answer.Transaction each : old) {
             HeldEntry heldEntry = heldEntry(each);
-            if (!TaskWaitAnalyzer.CLASSES.contains(heldEntry.className) && lines.size() < MAX_SHOWN) {
+            if (!heldEntry.className.equals(QueuedTaskEntry.class.getName()) && lines.size() < MAX_SHOWN) {
                 lines.add(line(each, heldEntry));
             }
         }

@@ -22,7 +22,7 @@ import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.failure.PolicyDenied;
-import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.keys.Identity;
@@ -61,7 +61,8 @@ class GridApiTest {
         space = SpaceServer.start(
                 new SpaceServerConfig("farm", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         master = SpaceClients.shared(space.address());
-        JobEntry entry = JobEntry.template(job);
+        var entry = new JobSpecEntry();
+        entry.job = job;
         entry.name = "render";
         master.write(entry, HOUR);
         master.write(QueuedTaskEntry.template(job, 0), HOUR);

@@ -14,11 +14,9 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobEntry;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
@@ -76,16 +74,6 @@ class JobCancellerTest {
             assertThat(status.over).isTrue();
             assertThat(status.cancelled).isEqualTo(3);
         });
-    }
-
-    @Test
-    void end_tasksOfAMasterOfThePreviousRelease_areWithdrawnToo() throws Exception {
-        space.write(TaskEntry.template(JOB, 3), HOUR);
-        space.write(LaterTaskEntry.template(JOB, 4), HOUR);
-
-        new JobCanceller(space, JOB).cancelWithoutMaster();
-
-        assertThat(cancelled()).containsExactly(0, 1, 2, 3, 4);
     }
 
     @Test

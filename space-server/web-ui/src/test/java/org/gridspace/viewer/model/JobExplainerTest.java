@@ -50,7 +50,7 @@ class JobExplainerTest {
         var fields = new JobSpecEntry();
         fields.name = name;
         fields.priority = priority;
-        var spec = new JobSpec(1, new Owner(owner, owner), fields, true);
+        var spec = new JobSpec(1, new Owner(owner, owner), fields);
         var status = new JobStatus(name, "Main 4 oak", 1, -1, false, 10, 2, 0, 0, 17, 1, null);
         return new JobFindings(
                 UUID.randomUUID(),

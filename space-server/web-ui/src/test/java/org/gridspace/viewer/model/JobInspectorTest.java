@@ -15,7 +15,6 @@ import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
-import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
@@ -60,7 +59,8 @@ class JobInspectorTest {
     /** Creates a job with the given number of queued tasks. */
     private UUID job(String name, int tasks) throws Exception {
         UUID job = UUID.randomUUID();
-        JobEntry entry = JobEntry.template(job);
+        var entry = new JobSpecEntry();
+        entry.job = job;
         entry.name = name;
         entry.owner = "ada";
         entry.sandbox = SandboxDemand.OS.toString();

@@ -10,13 +10,10 @@ import net.jini.core.entry.Entry;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobSpecEntry;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.Owner;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
-import org.gridspace.job.TaskEntry;
-import org.gridspace.job.TaskJava;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
@@ -39,18 +36,15 @@ class TaskWaitAnalyzerTest {
         server = SpaceServer.start(
                 new SpaceServerConfig("farm", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         master = SpaceClient.connect(server.address());
-        JobEntry job = JobEntry.template(JOB);
+        var job = new JobSpecEntry();
+        job.job = JOB;
         job.name = "render";
         write(job);
         for (int i = 0; i < 3; i++) {
-            TaskEntry task = TaskEntry.template(JOB, i);
+            QueuedTaskEntry task = QueuedTaskEntry.template(JOB, i);
             task.owner = "ada";
             task.demand(SandboxDemand.OS);
-            QueuedTaskEntry current = QueuedTaskEntry.template(JOB, i);
-            current.owner = task.owner;
-            current.demand(SandboxDemand.OS);
-            write(List.of(task, LaterTaskEntry.of(task, TaskJava.WITH_PROGRAM + LaterTaskEntry.USUAL), current)
-                    .get(i));
+            write(task);
         }
         master.take(ResultEntry.template(JOB), HOUR);
     }
@@ -68,7 +62,19 @@ class TaskWaitAnalyzerTest {
     private static GridWorker worker(String level, String accepts) {
         return GridWorker.of(
                 "elm:17",
-                Map.of("slots", "2", "sandbox", level, "accepts", accepts, "owner", "ken", "missing", "bubblewrap"));
+                Map.of(
+                        "slots",
+                        "2",
+                        "sandbox",
+                        level,
+                        "accepts",
+                        accepts,
+                        "owner",
+                        "ken",
+                        "missing",
+                        "bubblewrap",
+                        TaskQueues.ATTRIBUTE,
+                        TaskQueues.VERSION));
     }
 
     private WaitDiagnosis why(GridWorker... workers) throws Exception {
@@ -128,7 +134,7 @@ class TaskWaitAnalyzerTest {
 
     @Test
     void busyWorkers_areNothingToWorryAbout() throws Exception {
-        var held = master.takeHeld(TaskEntry.template(JOB, 0), HOUR, HOUR).future();
+        var held = master.takeHeld(QueuedTaskEntry.template(JOB, 0), HOUR, HOUR).future();
         assertThat(held.get(30, TimeUnit.SECONDS)).isPresent();
         WaitDiagnosis verdict = why(worker("full", "all"));
         assertThat(verdict.says()).isEqualTo("2 tasks of the job “render” are waiting for a free slot.");

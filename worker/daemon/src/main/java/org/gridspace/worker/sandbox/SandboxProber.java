@@ -3,7 +3,6 @@ package org.gridspace.worker.sandbox;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.ObjectOutputStream;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.gridspace.child.ProbeFormat;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.policy.SandboxProfile;
@@ -72,9 +72,9 @@ final class SandboxProber {
             if (level == SandboxLevel.PROCESS) {
                 return plan.expectedLimits().isEmpty()
                         ? Optional.empty()
-                        : checkLimits(sandboxProcess.run(serialized(new LimitsTask())), plan);
+                        : checkLimits(sandboxProcess.run(ProbeFormat.task(new LimitsTask())), plan);
             }
-            return checkContained(sandboxProcess.run(serialized(
+            return checkContained(sandboxProcess.run(ProbeFormat.task(
                     level.guard(profile) == SecurityMode.NONE
                             ? new EscapeTask(network.granted() ? 0 : listener.getLocalPort(), workersFolder.toString())
                             : new ProbeTask(profile.everythingInside()))));
@@ -96,7 +96,7 @@ final class SandboxProber {
 
     private static Optional<String> checkContained(TaskReply reply) throws IOException {
         if (reply instanceof TaskReply.Returned returned
-                && Arrays.equals(returned.value(), serialized(ProbeTask.HELD))) {
+                && Arrays.equals(returned.value(), ProbeFormat.result(ProbeTask.HELD))) {
             return Optional.empty();
         }
         return Optional.of("the probe task did not confirm that the sandbox blocks forbidden actions: " + shown(reply));
@@ -141,14 +141,6 @@ final class SandboxProber {
                     zip.closeEntry();
                 }
             }
-        }
-        return bytes.toByteArray();
-    }
-
-    private static byte[] serialized(Object object) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
-            out.writeObject(object);
         }
         return bytes.toByteArray();
     }

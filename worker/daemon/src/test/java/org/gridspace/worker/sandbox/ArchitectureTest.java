@@ -28,7 +28,6 @@ class ArchitectureTest extends ArchitectureRules {
                         "org.gridspace.weaving",
                         "org.gridspace.child",
                         "org.gridspace.child.grid",
-                        "org.gridspace.child.legacy",
                         "org.gridspace.child.protocol")
                 .check(product());
     }

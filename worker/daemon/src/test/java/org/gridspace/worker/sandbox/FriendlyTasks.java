@@ -1,7 +1,6 @@
 package org.gridspace.worker.sandbox;
 
 import java.io.InputStream;
-import java.io.NotSerializableException;
 import java.io.PrintStream;
 import java.io.Serializable;
 import java.net.URL;
@@ -148,15 +147,11 @@ public final class FriendlyTasks {
     }
 
     public static Object stuck() {
-        return new Stuck(new Object());
+        return new Stuck(Thread.currentThread());
     }
 
     public static Object tooLarge() {
         return new byte[200_000];
-    }
-
-    public static boolean isNotSerializable(String className) {
-        return className.equals(NotSerializableException.class.getName());
     }
 
     public static Object print() {

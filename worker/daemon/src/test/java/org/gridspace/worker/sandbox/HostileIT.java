@@ -70,7 +70,8 @@ class HostileIT {
             assertThat(sandboxProcess.run(JobJar.serialized(new HostileTasks.ReadsWhenRead())))
                     .isInstanceOfSatisfying(
                             TaskReply.Threw.class,
-                            threw -> assertThat(threw.className()).isEqualTo("java.security.AccessControlException"));
+                            threw -> assertThat(threw.stackTrace())
+                                    .contains("Caused by: java.security.AccessControlException"));
         }
     }
 

@@ -1,21 +1,26 @@
 package org.gridspace.worker.sandbox;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.ObjectInputStream;
-import java.io.ObjectOutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.gridspace.graph.ObjectGraph;
+import org.gridspace.graph.ReadHooks;
+import org.gridspace.travel.ResultHeader;
+import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.allow.TaskCodeClasses;
 
 /** A job's jar that is built from test classes, their nested classes and one resource. Also serializes tasks for it. */
 record JobJar(String sha256, byte[] bytes) {
@@ -25,6 +30,9 @@ record JobJar(String sha256, byte[] bytes) {
             for (Class<?> member : classes) {
                 addWithNested(member, zip);
             }
+            zip.putNextEntry(new ZipEntry(TaskCodeClasses.FILE));
+            Set<String> packages = Stream.of(classes).map(Class::getPackageName).collect(Collectors.toSet());
+            zip.write(new TaskCodeClasses(packages, Set.of()).encode());
             zip.putNextEntry(new ZipEntry("data/greeting.txt"));
             zip.write("hello".getBytes(StandardCharsets.UTF_8));
             zip.closeEntry();
@@ -53,20 +61,19 @@ record JobJar(String sha256, byte[] bytes) {
         }
     }
 
-    static byte[] serialized(Object object) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
-            out.writeObject(object);
+    static byte[] serialized(Object task) {
+        try {
+            return TaskEnvelope.around(task).toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
     }
 
     /** Deserializes without a filter, so use it only for bytes from the tests' own tasks. */
     static Object deserialized(byte[] bytes) {
-        try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
-            return in.readObject();
+        try {
+            byte[] graph = Arrays.copyOfRange(bytes, ResultHeader.BYTES, bytes.length);
+            return ObjectGraph.read(graph, JobJar.class.getClassLoader(), ReadHooks.TRUSTING);
         } catch (IOException | ClassNotFoundException e) {
             throw new AssertionError(e);
         }

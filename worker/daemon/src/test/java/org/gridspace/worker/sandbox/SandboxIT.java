@@ -157,9 +157,7 @@ class SandboxIT {
         try (SandboxProcess sandboxProcess = loaded(level)) {
             assertThat(sandboxProcess.run(Invoke.task(FriendlyTasks.class, "stuck")))
                     .isInstanceOfSatisfying(TaskReply.Threw.class, threw -> {
-                        assertThat(FriendlyTasks.isNotSerializable(threw.className()))
-                                .isTrue();
-                        assertThat(threw.message()).isEqualTo("java.lang.Object");
+                        assertThat(threw.message()).contains("FriendlyTasks$Stuck", "Thread");
                     });
             assertThat(returned(sandboxProcess.run(Invoke.task(FriendlyTasks.class, "alive"))))
                     .isEqualTo("alive");
