@@ -277,7 +277,7 @@ public record JobOptions(
 
         /**
          * Accepts a result only when workers of the given number of different owners have returned the same value,
-         * compared by canonical encoding. Use this only for tasks whose result depends on nothing but their captured
+         * compared field by field. Use this only for tasks whose result depends on nothing but their captured
          * values. The default is 1, which accepts the first result.
          *
          * @param owners the number of owners that must agree, from 1 to 9

@@ -295,7 +295,7 @@ final class JobTasks {
                     arrivedNanos,
                     submitted.future(),
                     trial,
-                    () -> vote.complete(review(voteOf(result, trial), arrivedNanos)));
+                    () -> vote.complete(review(voteOf(result, trial, isTrusted), arrivedNanos)));
             return vote;
         }
 
@@ -326,18 +326,22 @@ final class JobTasks {
             }
         }
 
-        private ResultVote voteOf(TaskResultEntry result, TaskFuture<?> trial) {
+        private ResultVote voteOf(TaskResultEntry result, TaskFuture<?> trial, boolean isTrusted) {
             if (!trial.isDone()) {
-                return new ResultVote(result, null, new TaskFailed("cannot read the task's result"), false);
+                return new ResultVote(result, null, new TaskFailed("cannot read the task's result"), false, isTrusted);
             }
             Throwable failure = trial.isCancelled() ? new CancellationException() : trial.failure();
             if (failure == null) {
-                return new ResultVote(result, trial.join(), null, false);
+                return new ResultVote(result, trial.join(), null, false, isTrusted);
             }
             boolean isRefused =
                     TaskCounters.hasReturned(result.kind) && failure.getCause() instanceof ResultRefusedException;
             return new ResultVote(
-                    result, null, trusted.areInProcess() ? failure : FailureLocation.addTo(failure, result), isRefused);
+                    result,
+                    null,
+                    trusted.areInProcess() ? failure : FailureLocation.addTo(failure, result),
+                    isRefused,
+                    isTrusted);
         }
 
         @Override

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param priority the priority among the jobs of the same owner; higher values go first
  * @param needs the requirements that workers must meet
- * @param same tests whether two results agree under a quorum; null to compare their canonical encodings
+ * @param same tests whether two results agree under a quorum; null to compare all of their contents
  * @param checksAll whether a quorum checks every result, even from owners with a good record
  * @param retries how many times a failed task is run again, from 0 to 100
  * @param deadline the time after submission at which an unfinished task fails; null for no deadline

@@ -34,10 +34,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.RefusedClassException;
+import org.gridspace.graph.ValueComparison;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.travel.allow.ClassPatterns;
 import org.junit.jupiter.api.Test;
@@ -90,6 +92,45 @@ class UntrustedResultTest {
     void dataOfTheJdk_isLetIn(Object value) throws Exception {
         Object read = channel.send(value);
         assertThat(read).isInstanceOf(value.getClass()).hasToString(value.toString());
+    }
+
+    static Stream<Object> valuesOfTheJdkAndOfLibraries() {
+        var model = new Model(1, 3);
+        model.shapes.add(Unit.METER);
+        List<Vertex> all = IntStream.range(0, 100).mapToObj(Vertex::new).toList();
+        all.forEach(vertex -> vertex.neighbors.addAll(all));
+        return Stream.concat(
+                values().stream(),
+                Stream.of(
+                        model,
+                        Set.of(new Model(1), new Model(2), new Model(3)),
+                        new OpenHashSet().with("a").with(List.of(1, 2)),
+                        new BufferedImage(300, 300, BufferedImage.TYPE_INT_RGB),
+                        new TestAbortedException("why"),
+                        Map.Entry.comparingByValue(),
+                        all));
+    }
+
+    @ParameterizedTest
+    @MethodSource("valuesOfTheJdkAndOfLibraries")
+    void copies_fromATrustedAndFromUntrustedWorkers_agree(Object value) throws Exception {
+        Object trusted = ObjectGraph.read(
+                ObjectGraph.write(value, WriteHooks.PLAIN), getClass().getClassLoader(), ReadHooks.TRUSTING);
+
+        assertThat(ValueComparison.confirms(trusted, channel.send(value))).isTrue();
+        assertThat(ValueComparison.areSame(channel.send(value), channel.send(value)))
+                .isTrue();
+    }
+
+    @Test
+    void copiesOfALibrarysObject_thatDifferInAFieldWhichItsHooksRestore_doNotAgree() throws Exception {
+        var wrong = new Model(1, 3);
+        wrong.sum++;
+
+        assertThat(ValueComparison.areSame(channel.send(new Model(1, 3)), channel.send(wrong)))
+                .isFalse();
+        assertThat(ValueComparison.confirms(new Model(1, 3), channel.send(new Model(1, 4))))
+                .isFalse();
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.RefusedClassException;
+import org.gridspace.graph.ValueComparison;
 import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.allow.ClassPatterns;
 import org.gridspace.travel.allow.DeserializationHookPolicy;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -255,6 +257,38 @@ class CopyFidelityTest {
         run(call("findingKey", name), true);
 
         assertThat(warnings).anyMatch(warning -> warning.contains(type) && warning.contains("hash code"));
+    }
+
+    static Stream<Arguments> valuesThatALenderMayReturn() {
+        return Stream.of(
+                        immutableConstants().stream().map(name -> Arguments.of("returning", name)),
+                        Stream.of(
+                                        "transient",
+                                        "any name",
+                                        "boxed",
+                                        "minus one",
+                                        "flag",
+                                        "final",
+                                        "method",
+                                        "record",
+                                        "identifier")
+                                .map(name -> Arguments.of("returningKeys", name)),
+                        Stream.of(
+                                Arguments.of("returning", "mutable singleton"),
+                                Arguments.of("task", "defensive copy"),
+                                Arguments.of("solving", "")))
+                .flatMap(each -> each);
+    }
+
+    @ParameterizedTest
+    @MethodSource("valuesThatALenderMayReturn")
+    void results_ofHonestWorkersOfDifferentOwners_agree(String method, String name) throws Exception {
+        Object untrusted = run(call(method, name), false);
+
+        assertThat(ValueComparison.confirms(run(call(method, name), true), untrusted))
+                .isTrue();
+        assertThat(ValueComparison.areSame(run(call(method, name), false), untrusted))
+                .isTrue();
     }
 
     @Test

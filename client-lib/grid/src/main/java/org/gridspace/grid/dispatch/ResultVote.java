@@ -1,11 +1,9 @@
 package org.gridspace.grid.dispatch;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.BiPredicate;
-import org.gridspace.codec.EntryCodec;
-import org.gridspace.codec.UnstorableValue;
+import org.gridspace.graph.ValueComparison;
 import org.gridspace.job.ResultEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -15,20 +13,22 @@ import org.jspecify.annotations.Nullable;
  * @param value the value that the task returned, unless it failed
  * @param failure the exception, or null if the task did not fail
  * @param isRefused whether the result was refused because it contains something that an untrusted worker may not return
+ * @param isTrusted whether the result provably comes from a trusted worker
+ *
  */
 public record ResultVote(
         ResultEntry result,
         @Nullable Object value,
         @Nullable Throwable failure,
-        boolean isRefused) {
-    private static final EntryCodec CANONICAL = new EntryCodec();
+        boolean isRefused,
+        boolean isTrusted) {
 
     /** Stands for the failure of a vote whose value could not be fetched. */
     private static final Throwable LOST = new IOException("the result was lost in an outage of the space");
 
     /** Returns a vote that does not count, because its value was lost in an outage. The task must run again. */
     public static ResultVote lost(ResultEntry result) {
-        return new ResultVote(result, null, LOST, false);
+        return new ResultVote(result, null, LOST, false, false);
     }
 
     boolean isLost() {
@@ -38,7 +38,7 @@ public record ResultVote(
     /**
      * Returns whether two votes agree. Failures agree if they have the same kind and exception class.
      *
-     * @param same the job's function for comparing values, or null to compare their canonical encodings
+     * @param same the job's function for comparing values, or null to compare all of their contents
      */
     boolean agreesWith(ResultVote other, @Nullable BiPredicate<@Nullable Object, @Nullable Object> same) {
         if (failure != null || other.failure != null) {
@@ -49,19 +49,10 @@ public record ResultVote(
                     && Objects.equals(result.className, other.result.className);
         } else if (same != null) {
             return same.test(value, other.value);
-        } else if (value == null || other.value == null || value == other.value) {
-            return value == other.value;
+        } else if (isTrusted == other.isTrusted) {
+            return ValueComparison.areSame(value, other.value);
         }
-        return value.getClass() == other.value.getClass() && Arrays.equals(result.value, other.result.value)
-                || isCanonicallySame(value, other.value);
-    }
-
-    private static boolean isCanonicallySame(Object one, Object other) {
-        try {
-            return Arrays.equals(CANONICAL.encode(one), CANONICAL.encode(other));
-        } catch (UnstorableValue e) {
-            return false; // no canonical encoding exists
-        }
+        return isTrusted ? ValueComparison.confirms(value, other.value) : ValueComparison.confirms(other.value, value);
     }
 
     /** Returns the failure as text. */

@@ -2,6 +2,7 @@ package org.gridspace.grid.dispatch;
 
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -365,8 +366,11 @@ final class TaskScheduler {
                                     : agreeing.size() + " owners agree");
         }
         task.markDecided();
-        listener.onOutcome(
-                task.order(), agreeing.stream().map(TaskState.Ballot::vote).toList());
+        List<ResultVote> votes = agreeing.stream()
+                .map(TaskState.Ballot::vote)
+                .sorted(Comparator.comparing(vote -> !vote.isTrusted())) // the program gets the first
+                .toList();
+        listener.onOutcome(task.order(), votes);
     }
 
     /** Cancels a task whose result is no longer wanted. */

@@ -186,8 +186,8 @@ final class FakeJob implements TaskChannel, DispatchContext {
             var failure = new IllegalStateException((isRefused ? "refused from " : "thrown at ") + result.worker);
             return CompletableFuture.completedFuture(
                     result.message == null || isRefused
-                            ? new ResultVote(result, null, failure, isRefused)
-                            : new ResultVote(result, result.message, null, false));
+                            ? new ResultVote(result, null, failure, isRefused, isTrusted)
+                            : new ResultVote(result, result.message, null, false, isTrusted));
         }
 
         @Override
