@@ -8,26 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.travel.SecretDetector;
 
-/** Looks for credentials in the content of a resource. Stateless. */
+/** Finds the settings in a resource, and asks {@link SecretDetector} about them and about its text. Stateless. */
 final class CredentialScanner {
     /** The number of bytes at the start of a file that are examined. */
     static final int MAX_BYTES = 1 << 20;
-
-    /** The number of bytes at the start of a file by which a key is recognized. */
-    static final int KEY_BYTES = 4 << 10;
-
-    private static final Pattern PRIVATE_KEY = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY|PuTTY-User-Key-File");
-
-    /** Matches the first bytes of a JKS or JCEKS keystore, a PKCS #12 file or a DER-encoded private key. */
-    private static final Pattern KEY_FILE =
-            Pattern.compile("feedfeed.*|cececece.*|30(80|81..|82....|2e|41)02010[013].*");
-
-    private static final Pattern TOKEN = Pattern.compile(
-            PRIVATE_KEY.pattern()
-                    + "|://[^/@\\s:]{0,64}+:[^/@\\s$%{<]{1,256}+@"
-                    + "|[?&;](?i:password|passwd|pwd|secret|token|api_?key)=[\\w%+/-]{3}"
-                    + "|\\b(A[KS]IA[A-Z0-9]{16}\\b|gh[pousr]_\\w{16}|github_pat_\\w|glpat-\\w|sk[-_][\\w-]{20}|xox[a-z]-\\w"
-                    + "|AIza[\\w-]{35}|eyJ[\\w-]{8,512}+\\.eyJ|Bearer [\\w.-]{16}|(?i:identified by|password) '[^'\\s]{1,99}+')");
 
     /** Each pattern matches a name and its value, in the syntax of one family of formats. */
     private static final List<Pattern> SETTINGS = Stream.of(
@@ -56,33 +40,22 @@ final class CredentialScanner {
      * @param isBundle whether the file holds texts for users, whose keys may well be named after credentials
      */
     static boolean finds(String path, byte[] start, boolean isBundle) {
-        if (isKey(start)) {
+        if (SecretDetector.isKey(start)) {
             return true;
         }
-        String magic = magic(start);
+        String magic = HexFormat.of().formatHex(start, 0, Math.min(start.length, 2));
         boolean isUtf16 = magic.startsWith("fffe") || magic.startsWith("feff");
         String text = new String(start, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
         if (text.indexOf('\0') >= 0) {
             return false; // binary data
         }
         boolean isTable = List.of("csv", "tsv").contains(ResourceNameClassifier.type(path));
-        return TOKEN.matcher(text).find()
+        return SecretDetector.containsToken(text)
                 || isTable
                         && SECRET_COLUMN
                                 .matcher(text.lines().findFirst().orElse(""))
                                 .find()
                 || SETTINGS.stream().anyMatch(syntax -> hasSecretSetting(syntax.matcher(text), isBundle));
-    }
-
-    /** Returns whether a file is a keystore or a private key, given at least its first {@link #KEY_BYTES} bytes. */
-    static boolean isKey(byte[] start) {
-        String text = new String(start, 0, Math.min(start.length, KEY_BYTES), StandardCharsets.ISO_8859_1);
-        return KEY_FILE.matcher(magic(start)).matches()
-                || PRIVATE_KEY.matcher(text).find();
-    }
-
-    private static String magic(byte[] start) {
-        return HexFormat.of().formatHex(start, 0, Math.min(start.length, 8));
     }
 
     private static boolean hasSecretSetting(Matcher settings, boolean isBundle) {

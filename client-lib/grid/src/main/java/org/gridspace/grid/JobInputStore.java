@@ -3,7 +3,6 @@ package org.gridspace.grid;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.ProtocolException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -14,12 +13,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.ChunkRejectedException;
-import org.gridspace.client.piece.FolderArchiver;
 import org.gridspace.code.BlobStore;
 import org.gridspace.code.CountedBlob;
 import org.gridspace.failure.DeathCertificate;
@@ -27,6 +24,7 @@ import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
+import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.job.InputEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -65,12 +63,15 @@ final class JobInputStore implements AutoCloseable {
 
     /**
      * Uploads files and folders to the space's hosts and returns the entries through which workers find them.
+     * What is left out of a folder is reported as a warning.
+     *
+     * @param areWorkersTrusted whether only trusted workers run the job's tasks
      *
      * @throws RequestDenied if the hosts have no capacity for them, or run a release that does not support inputs
      * @throws GridUnavailable if the space cannot be reached, and the upload cannot wait for it
      * @throws IllegalArgumentException if a file cannot be read
      */
-    List<InputEntry> store(Map<String, Path> inputs) {
+    List<InputEntry> store(Map<String, Path> inputs, PrivateFolders privateFolders, boolean areWorkersTrusted) {
         List<InputEntry> entries = new ArrayList<>();
         inputs.forEach((name, path) -> {
             if (inProcess) {
@@ -80,8 +81,18 @@ final class JobInputStore implements AutoCloseable {
                 return;
             }
             boolean isFolder = Files.isDirectory(path);
-            var files = new InputFiles(path, isFolder);
-            entries.add(entry(name, isFolder, storeRetained("input " + name + " (" + path + ")", files, files)));
+            String what = "input " + name + " (" + path + ")";
+            ContentWriter files = new InputFile(path);
+            if (isFolder) {
+                try {
+                    var folder = new InputFolder(path, privateFolders, areWorkersTrusted);
+                    folder.omissions(name).ifPresent(DifferenceWarnings::report);
+                    files = folder;
+                } catch (IOException e) {
+                    throw new IllegalArgumentException(what + " cannot be read: " + e, e);
+                }
+            }
+            entries.add(entry(name, isFolder, storeRetained(what, files, files)));
         });
         return entries;
     }
@@ -101,25 +112,15 @@ final class JobInputStore implements AutoCloseable {
         }
     }
 
-    private record InputFiles(Path path, boolean isFolder) implements ContentWriter {
+    private record InputFile(Path path) implements ContentWriter {
         @Override
         public void to(OutputStream out) throws IOException {
-            if (isFolder) {
-                FolderArchiver.write(path, out);
-            } else {
-                Files.copy(path, out);
-            }
+            Files.copy(path, out);
         }
 
         @Override
         public long length() {
-            try (Stream<Path> all = Files.walk(path.toRealPath())) {
-                return all.filter(Files::isRegularFile)
-                        .mapToLong(file -> file.toFile().length())
-                        .sum();
-            } catch (IOException | UncheckedIOException e) {
-                return -1; // the upload reports the cause
-            }
+            return path.toFile().length();
         }
     }
 
@@ -162,7 +163,7 @@ final class JobInputStore implements AutoCloseable {
         return denial != null ? denial : new RequestDenied(what + ": " + rejection.getMessage(), rejection);
     }
 
-    /** Uploads content like {@link #store(Map)}. See {@link RetainedBlobs#store} for the parameters. */
+    /** Uploads content like an input. See {@link RetainedBlobs#store} for the parameters. */
     BlobReference storeRetained(String what, ContentWriter writing, @Nullable ContentWriter files) {
         return store(what, writing, files).reference();
     }

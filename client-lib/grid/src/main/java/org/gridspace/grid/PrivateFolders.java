@@ -9,7 +9,7 @@ import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.CredentialsDirectory;
 
 /**
- * Identifies the folders that are never sent to a worker, even if they are on the class path: hidden folders,
+ * Identifies the folders that are never sent to a worker, even if they are on the class path or in an input: hidden folders,
  * Gridspace's own folders, and folders with a member's credentials. Immutable.
  *
  * @param gridspace the real paths of the folders in which Gridspace keeps secrets
@@ -52,7 +52,7 @@ record PrivateFolders(List<Path> gridspace, Path home, Path working) {
      * Returns whether a file or folder must stay on this machine. Links are followed. A class path entry that itself lies inside a hidden folder or
      * Gridspace's own, such as a folder of compiled classes, was named on purpose and is sent.
      *
-     * @param entry the folder that is on the class path
+     * @param entry the folder that is on the class path, or that is an input
      * @param found {@code entry} itself, or something below it
      */
     boolean contains(Path entry, Path found) {

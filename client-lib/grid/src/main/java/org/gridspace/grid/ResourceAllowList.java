@@ -136,7 +136,7 @@ final class ResourceAllowList {
 
     private boolean isKey(String name) throws IOException {
         try (InputStream in = files.open(name)) {
-            return CredentialScanner.isKey(in.readNBytes(CredentialScanner.KEY_BYTES));
+            return SecretDetector.isKey(in.readNBytes(SecretDetector.KEY_BYTES));
         }
     }
 

@@ -73,7 +73,9 @@ class SecretDetectorTest {
         "auth.tokens, abc.def",
         "repo, https://MOCKMOCKMOCKMOCKMOCK@example.org/x",
         "maps, https://example.org/find?key=MOCK",
-        "db.url, postgres://user:MO/CK@db"
+        "db.url, postgres://user:MO/CK@db",
+        "maps.id, AIzaMOCKMOCKMOCKMOCKMOCKMOCKMOCKMOCKMOC",
+        "flags, --verbose ghp_MOCKMOCKMOCKMOCK"
     })
     void isProperty_credentialByNameOrValue_isOne(String name, String value) {
         assertThat(SecretDetector.isProperty(name, value)).isTrue();
