@@ -148,7 +148,7 @@ final class MemberRegistrationPolicy implements RegistrationPolicy {
                 .map(FoundMember::of)
                 .flatMap(Optional::stream)
                 .filter(member -> LenderRules.mayAnnounce(lender, member))
-                .map(LenderRules::withoutTrackers)
+                .map(member -> LenderRules.verified(lender, member))
                 .findFirst()
                 .orElseThrow(() -> denied(lender, "a lender can register only its own workers"));
         var proxy = new HostProxy(worker.info().id(), worker.info().address());

@@ -248,10 +248,10 @@ class MemberRegistrationPolicyTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LENDER", "WORKER"})
-    void register_withAListOfTrackers_keepsItExceptFromALender(Role role) throws Exception {
+    void register_withTrackersAndAnOwner_keepsThemExceptFromALender(Role role) throws Exception {
         Caller caller = join(role);
         UUID id = caller.newId();
-        Map<String, String> attributes = Map.of("trackers", "127.0.0.1:1", "slots", "4");
+        Map<String, String> attributes = Map.of("trackers", "127.0.0.1:1", "slots", "4", "whose", "admin admin");
         var info = new MemberInfo(MemberInfo.WORKER, "w", id, "127.0.0.1:1", attributes);
 
         caller.register(id, "a proxy", new FoundMember(info, Instant.EPOCH).peer());
@@ -259,7 +259,16 @@ class MemberRegistrationPolicyTest {
         assertThat(Registrations.of(host.registrar))
                 .filteredOn(member -> member.info().id().equals(id))
                 .extracting(member -> member.info().attributes())
-                .containsExactly(role == Role.LENDER ? Map.of("slots", "4") : attributes);
+                .containsExactly(
+                        role == Role.LENDER
+                                ? Map.of(
+                                        "slots",
+                                        "4",
+                                        "whose",
+                                        (caller.member().owner() + " ")
+                                                .repeat(2)
+                                                .strip())
+                                : attributes);
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.gridspace.console;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.CookieManager;
@@ -24,6 +25,8 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.piece.Pieces;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.Grid;
@@ -59,6 +62,7 @@ import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.http.ConsoleLoginLink;
 import org.gridspace.viewer.http.ConsoleServer;
 import org.gridspace.vocabulary.HostPort;
+import org.gridspace.wire.WireLimits;
 import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
 import org.junit.jupiter.api.AfterAll;
@@ -77,6 +81,7 @@ class LenderIT {
     private Path folder;
     private CertificateAuthority authority;
     private TrackerServer tracker;
+
     private ConsoleServer console;
     private Grid ada;
 
@@ -270,10 +275,25 @@ class LenderIT {
     }
 
     @Test
+    void largeResult_ofALender_isDeletedOnceItHasBeenRead() throws Exception {
+        var stored = Pieces.referenceOnly();
+        stored.write(new byte[WireLimits.CHUNK_BYTES]);
+        BlobReference zeros = stored.finish();
+        try (GridExecutor pool = ada.executor("frames")) {
+            assertThat(pool.submit(Tasks.large()).get(5, MINUTES)).hasSize(9 << 20);
+
+            await().until(() -> !((RemoteSpace) ada.space()).client().pieces().renew(zeros));
+        }
+    }
+
+    @Test
     void quorum_isReachedByTwoLenders() throws Exception {
         try (GridExecutor pool =
                 ada.executor("quorum", JobOptions.builder().quorum(2).build())) {
             assertThat(pool.submit(Tasks.square(5)).get(5, MINUTES)).isEqualTo(25);
+            assertThat(pool.submit(Tasks.statistics()).get(5, MINUTES).getMean())
+                    .isEqualTo(3);
+            assertThat(pool.submit(Tasks.large()).get(5, MINUTES)).hasSize(9 << 20);
         }
     }
 

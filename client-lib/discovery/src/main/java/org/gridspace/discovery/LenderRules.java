@@ -20,6 +20,9 @@ public final class LenderRules {
     /** The maximum number of workers of one lender, so that a lender cannot crowd other members out of a listing. */
     public static final int MAX_WORKERS = 32;
 
+    /** The attribute with the key and the name of a worker's owner. */
+    private static final String OWNER = "whose";
+
     private LenderRules() {}
 
     /** Returns whether a description is that of a worker of the given lender, and is within the size limit. */
@@ -27,6 +30,19 @@ public final class LenderRules {
         return member.info().kind().equals(MemberInfo.WORKER)
                 && ServiceIds.belongsTo(lender, member.info().id())
                 && GossipMessage.isWithinSizeLimit(member);
+    }
+
+    /**
+     * Returns the description of a lender's worker as other members may believe it: with the owner that the lender's
+     * certificate names, and without a list of trackers.
+     */
+    public static FoundMember verified(Member lender, FoundMember worker) {
+        FoundMember rest = withoutTrackers(worker);
+        MemberInfo info = rest.info();
+        var attributes = new HashMap<>(info.attributes());
+        attributes.put(OWNER, lender.owner() + " " + lender.owner());
+        return new FoundMember(
+                new MemberInfo(info.kind(), info.name(), info.id(), info.address(), attributes), rest.since());
     }
 
     /** Removes the list of trackers from the description of a lender's worker, because other members would use it. */
@@ -53,8 +69,8 @@ public final class LenderRules {
             UUID id = sighting.member().info().id();
             if (mayAnnounce(lender, sighting.member()) && (workers.size() < MAX_WORKERS || workers.contains(id))) {
                 workers.add(id);
-                accepted.add(
-                        new MemberSighting(withoutTrackers(sighting.member()), sighting.ageMillis(), sighting.isOwn()));
+                accepted.add(new MemberSighting(
+                        verified(lender, sighting.member()), sighting.ageMillis(), sighting.isOwn()));
             }
         }
         return accepted;

@@ -68,21 +68,26 @@ class MembershipTableTest {
 
         assertThat(table.sightings(1))
                 .extracting(MemberSighting::member)
-                .containsExactlyInAnyOrder(space.member(), othersWorker.member(), ownWorker.member());
+                .containsExactlyInAnyOrder(
+                        space.member(), othersWorker.member(), LenderRules.verified(LENDER, ownWorker.member()));
     }
 
     @Test
-    void merge_fromALenderThatNamesTrackers_keepsOnlyTheOtherAttributes() {
+    void merge_fromALenderThatNamesTrackersAndAnotherOwner_believesNeither() {
         var table = table();
         var info = new MemberInfo(
-                MemberInfo.WORKER, "w", ServiceIds.newId(LENDER), "lent:1", Map.of("trackers", "lent:2", "slots", "4"));
+                MemberInfo.WORKER,
+                "w",
+                ServiceIds.newId(LENDER),
+                "lent:1",
+                Map.of("trackers", "lent:2", "slots", "4", "whose", "ada ada"));
         var sighting = new MemberSighting(new FoundMember(info, Instant.EPOCH), 0, true);
 
         table.merge(new GossipMessage(LENDER, List.of(sighting), 0, null), 0);
 
         assertThat(table.sightings(0))
                 .extracting(each -> each.member().info().attributes())
-                .containsExactly(Map.of("slots", "4"));
+                .containsExactly(Map.of("slots", "4", "whose", "lent lent"));
     }
 
     @Test

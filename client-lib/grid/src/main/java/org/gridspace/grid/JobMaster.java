@@ -92,8 +92,9 @@ final class JobMaster {
                 new JobAllowLists(uploadedJars.classNames(), options.trust().acceptedResults());
         this.heap = new JobSharedHeap(job, client, context.leaseMillis(), task -> sharedValues(allowLists.of(task)));
         this.statusReader = new TaskStatusReader(session::client, job);
-        this.reader = new ResultReader(allowLists, client.pieces(), sender.warnings());
-        // A quorum compares the hashes of large results, and tasks in this process need no files.
+        this.reader =
+                new ResultReader(allowLists, options.trust().maxResultBytes(), client.pieces(), sender.warnings());
+        // The results of a quorum all come the same way, and tasks in this process need no files.
         boolean usesFiles =
                 session.workerMonitor() != null && options.scheduling().needs().quorum() <= 1;
         this.resultFolder = new ResultFolder(usesFiles ? trusted.key() : null);

@@ -136,6 +136,7 @@ public record JobOptions(
         private boolean trustedWorkersOnly;
         private final Set<String> trustedOwners = new HashSet<>();
         private final List<String> acceptedResults = new ArrayList<>();
+        private long maxResultBytes = JobTrust.MAX_RESULT_BYTES;
         private final Set<String> properties = new HashSet<>();
         private ProgressOptions progress = ProgressOptions.NONE;
         private boolean failOnWarnings;
@@ -390,6 +391,19 @@ public record JobOptions(
         }
 
         /**
+         * Sets the size of the largest result that the program reads from an untrusted worker. The default is 256 MiB. A
+         * task with a larger result runs again on a trusted worker, or fails.
+         *
+         * @param size a size such as {@code 1g} or {@code 512mb}; units are powers of 1,024
+         * @return this builder
+         * @throws IllegalArgumentException if the size is malformed
+         */
+        public Builder acceptResultSize(String size) {
+            maxResultBytes = ByteSizes.parse(size);
+            return this;
+        }
+
+        /**
          * Sends system properties to every worker, including untrusted ones, even if they look like credentials.
          *
          * @param names the names of the properties
@@ -446,7 +460,7 @@ public record JobOptions(
             var needs = new JobNeeds(labels, memoryBytes, slots, quorum);
             var scheduling =
                     new Scheduling(priority, needs, same, checksAll, retries, deadline, secondCopies, picksWorkers);
-            var trust = new JobTrust(trustedWorkersOnly, trustedOwners, acceptedResults, properties);
+            var trust = new JobTrust(trustedWorkersOnly, trustedOwners, acceptedResults, properties, maxResultBytes);
             return new JobOptions(
                     resources, sandbox, lease, inputs, output, scheduling, trust, progress, failOnWarnings);
         }

@@ -2,6 +2,7 @@ package org.gridspace.grid;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -135,12 +136,29 @@ final class LargeResultFetcher {
                         new TransferException(problem));
     }
 
-    /** Deletes a result that is no longer needed. */
-    void drop(BlobReference what) {
+    /** Deletes a result that is no longer needed; see {@link Pieces#dropResult}. */
+    void drop(BlobReference what, @Nullable String worker, boolean isTrusted) {
         try {
-            pieces.drop(what);
+            pieces.dropResult(what, idOf(worker), isTrusted);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot delete a large result; it will expire", e);
+        }
+    }
+
+    private static UUID idOf(@Nullable String worker) {
+        try {
+            return UUID.fromString(String.valueOf(worker));
+        } catch (IllegalArgumentException e) {
+            return new UUID(0, 0); // which no member has
+        }
+    }
+
+    /** Returns whether the hosts are known to lack a part of a result. An outage is left to the reader. */
+    boolean isIncomplete(BlobReference what) {
+        try {
+            return !pieces.retrying(troubledNanos -> false).renew(what);
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.gridspace.client.piece.BlobInputStream;
 import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.piece.ChunkNotFoundException;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.failure.DeathCertificate;
@@ -31,14 +32,17 @@ final class ResultReader {
     private final ResultDeserializer deserializer;
 
     private final LargeResultFetcher large;
+    private final long maxUntrustedBytes;
 
     /**
      * Creates the reader for one job.
      *
      * @param allowLists restrict the results of untrusted workers
+     * @param maxUntrustedBytes the size of the largest result that such a worker may return
      * @param pieces gives access to large results
      */
-    ResultReader(JobAllowLists allowLists, Pieces pieces, JobWarnings warnings) {
+    ResultReader(JobAllowLists allowLists, long maxUntrustedBytes, Pieces pieces, JobWarnings warnings) {
+        this.maxUntrustedBytes = maxUntrustedBytes;
         this.deserializer = new ResultDeserializer(allowLists, warnings);
         this.large = new LargeResultFetcher(pieces);
     }
@@ -59,15 +63,12 @@ final class ResultReader {
         }
     }
 
-    /**
-     * Releases a result that will not be read. A trusted worker's large result is deleted where it is stored. An
-     * untrusted worker could name other data as its result, such as an input, so its results are left to expire.
-     */
+    /** Releases a result that will not be read. A large result is deleted where it is stored. */
     void discard(ResultEntry result, boolean isTrusted) {
         BlobReference stored = ResultEntry.Kind.STORED.toString().equals(result.kind) ? stored(result) : null;
         LocalResult local = LocalResult.in(result);
-        if (stored != null && isTrusted) {
-            large.drop(stored);
+        if (stored != null) {
+            large.drop(stored, result.worker, isTrusted);
         } else if (local != null && isTrusted) {
             local.delete();
         }
@@ -118,7 +119,7 @@ final class ResultReader {
             case STORED -> {
                 LocalResult local = isTrusted ? LocalResult.in(result) : null;
                 if (local == null) {
-                    fetch(future, stored(result), isTrusted);
+                    fetch(future, result, isTrusted);
                 } else {
                     readFile(future, local);
                 }
@@ -168,13 +169,18 @@ final class ResultReader {
      * Reads a large result from the hosts. It is deleted there afterwards, even if it cannot be deserialized, unless
      * the transfer failed.
      */
-    private void fetch(TaskFuture<?> future, @Nullable BlobReference stored, boolean isTrusted) {
+    private void fetch(TaskFuture<?> future, ResultEntry result, boolean isTrusted) {
+        BlobReference stored = stored(result);
         if (stored == null) {
             future.fail(new TaskFailed("the worker's reply does not contain the location of the large result"));
             return;
         }
         if (future.hasFixedValue()) {
             future.succeed(null);
+        } else if (!isTrusted && stored.length() > maxUntrustedBytes) {
+            future.fail(tooLarge(stored.length()).toFailure());
+        } else if (!isTrusted && !future.isDone() && large.isIncomplete(stored)) { // its length must justify no memory
+            future.fail(large.failure(stored, new ChunkNotFoundException(stored.root())));
         } else if (!future.isDone()) {
             try (BlobInputStream in = large.open(stored, future)) {
                 try {
@@ -189,9 +195,14 @@ final class ResultReader {
                 }
             }
         }
-        if (isTrusted) { // see discard
-            large.drop(stored);
-        }
+        large.drop(stored, result.worker, isTrusted);
+    }
+
+    private ResultRefusedException tooLarge(long length) {
+        String why = "it has " + length + " bytes, and the limit is " + maxUntrustedBytes
+                + "; raise it with the job option acceptResultSize";
+        return new ResultRefusedException(
+                "was refused because its worker is not trusted: " + why, new IOException(why));
     }
 
     /** Reads and deletes the result of a trusted worker on this machine. */
@@ -218,6 +229,9 @@ final class ResultReader {
 
     private @Nullable Object read(byte[] bytes, boolean isTrusted, TaskFuture<?> future)
             throws UnreadableResultException {
+        if (!isTrusted && bytes.length > maxUntrustedBytes) {
+            throw tooLarge(bytes.length);
+        }
         Object primitive =
                 ResultHeader.isPresentIn(bytes) ? ObjectGraph.readPrimitive(bytes, ResultHeader.BYTES) : null;
         return primitive != null

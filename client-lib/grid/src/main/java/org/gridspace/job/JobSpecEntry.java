@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class JobSpecEntry extends JobEntry {
     private static final long serialVersionUID = 1L;
+    private static final int RESULT_LEASES = 5;
+    private static final long DEFAULT_LEASE_MILLIS = 60_000;
+    private static final long MIN_LEASE_MILLIS = 1_000;
+    private static final long MAX_LEASE_MILLIS = 86_400_000;
 
     /** The display name of the job's owner; see {@link Owner#name}. */
     public @Nullable String user;
@@ -96,5 +100,15 @@ public final class JobSpecEntry extends JobEntry {
     /** Returns whether {@link #trustedOwners} contains the given name. */
     public boolean trusts(String ownerName) {
         return trustedOwners != null && List.of(trustedOwners.split(",")).contains(ownerName);
+    }
+
+    /**
+     * Returns the lease of the entries that workers write, which is long enough even for a master that is falling behind.
+     *
+     * @param jobLeaseMillis the value of {@link #leaseMillis}
+     */
+    public static long resultLeaseMillis(@Nullable Long jobLeaseMillis) {
+        long millis = jobLeaseMillis == null ? DEFAULT_LEASE_MILLIS : jobLeaseMillis;
+        return RESULT_LEASES * Math.min(MAX_LEASE_MILLIS, Math.max(MIN_LEASE_MILLIS, millis));
     }
 }

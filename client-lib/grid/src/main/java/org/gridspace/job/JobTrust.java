@@ -11,10 +11,17 @@ import org.gridspace.annotation.Internal;
  * @param owners the owners, besides the job's own, whose workers are trusted
  * @param acceptedResults patterns for the additional classes that untrusted workers may return
  * @param properties the system properties that are sent to every worker
+ * @param maxResultBytes the serialized size of the largest result that an untrusted worker may return
  */
 @Internal
 public record JobTrust(
-        boolean trustedWorkersOnly, Set<String> owners, List<String> acceptedResults, Set<String> properties) {
+        boolean trustedWorkersOnly,
+        Set<String> owners,
+        List<String> acceptedResults,
+        Set<String> properties,
+        long maxResultBytes) {
+    /** The default of {@link #maxResultBytes}, which is what the most generous bundled policy lets a task return. */
+    public static final long MAX_RESULT_BYTES = 256 << 20;
 
     /** The default: any worker runs tasks, and only the workers of the job's owner are trusted. */
     public static final JobTrust STANDARD = new JobTrust(false, Set.of(), List.of(), Set.of());
@@ -24,5 +31,11 @@ public record JobTrust(
         owners = Set.copyOf(owners);
         acceptedResults = List.copyOf(acceptedResults);
         properties = Set.copyOf(properties);
+    }
+
+    /** Creates options with the default size of results. */
+    public JobTrust(
+            boolean trustedWorkersOnly, Set<String> owners, List<String> acceptedResults, Set<String> properties) {
+        this(trustedWorkersOnly, owners, acceptedResults, properties, MAX_RESULT_BYTES);
     }
 }

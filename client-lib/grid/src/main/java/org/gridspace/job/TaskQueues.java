@@ -30,4 +30,12 @@ public final class TaskQueues {
     public static final String VERSION = "2";
 
     private TaskQueues() {}
+
+    /**
+     * Returns the queue for the subtasks that workers of an untrusted owner submit in a secured grid. Only that owner's
+     * workers serve it, because such a subtask may be any code, and must not get what another worker's policy grants.
+     */
+    public static String ofUntrustedOwner(String owner) {
+        return "subtasks of ".concat(owner);
+    }
 }

@@ -49,6 +49,7 @@ import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
+import org.gridspace.job.JobTrust;
 import org.gridspace.job.LocalResult;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.task.JobSpaceException;
@@ -66,8 +67,8 @@ class ResultReaderTest {
         throw new IOException("nowhere");
     });
 
-    private final ResultReader reader =
-            new ResultReader(new JobAllowLists(Set.of(), List.of()), NOWHERE, new JobWarnings(false));
+    private final ResultReader reader = new ResultReader(
+            new JobAllowLists(Set.of(), List.of()), JobTrust.MAX_RESULT_BYTES, NOWHERE, new JobWarnings(false));
 
     record Own(int number, List<String> texts) implements Serializable {}
 

@@ -3,9 +3,13 @@ package org.gridspace.grid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -24,6 +28,7 @@ import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.job.JobKey;
+import org.gridspace.job.JobTrust;
 import org.gridspace.job.LocalResult;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.ResultEntry;
@@ -33,6 +38,8 @@ import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.testkit.LiveDirectoryReader;
+import org.gridspace.vocabulary.ChunkHash;
+import org.gridspace.wire.WireLimits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,7 +65,8 @@ class LargeResultFetcherTest {
         server = SpaceServer.start(new SpaceServerConfig(
                 "large", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard(), false, folder));
         pieces = new Pieces(this::connect);
-        reader = new ResultReader(new JobAllowLists(Set.of(), List.of()), pieces, new JobWarnings(false));
+        reader = new ResultReader(
+                new JobAllowLists(Set.of(), List.of()), JobTrust.MAX_RESULT_BYTES, pieces, new JobWarnings(false));
     }
 
     @AfterEach
@@ -129,6 +137,45 @@ class LargeResultFetcherTest {
                 .isInstanceOf(TaskFailed.class)
                 .hasMessageContaining("the space is lost");
         assertThat(files()).isEqualTo(files);
+    }
+
+    @Test
+    void complete_untrustedResultOverTheLimit_isRefusedWithTheOption() throws Exception {
+        ResultEntry result = stored();
+        var strict = new ResultReader(new JobAllowLists(Set.of(), List.of()), 1 << 10, pieces, new JobWarnings(false));
+        TaskFuture<Object> trusted = new TaskFuture<>(() -> "local", Runnable::run);
+
+        strict.complete(future, result, false);
+        strict.complete(trusted, result, true);
+
+        assertThatThrownBy(future::get)
+                .cause()
+                .hasMessageContaining("acceptResultSize")
+                .hasCauseInstanceOf(ResultRefusedException.class);
+        assertThat(trusted.get()).isEqualTo(VALUE);
+    }
+
+    @Test
+    void complete_untrustedResultThatStatesMoreThanItHas_allocatesNoRoomForIt() throws Exception {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        byte[] first = Arrays.copyOf(TaskOutcomeSerializer.of(new byte[32 << 20]), WireLimits.CHUNK_BYTES);
+        ByteBuffer names = ByteBuffer.allocate(33 * ChunkHash.BYTES);
+        store(first).root().write(names);
+        ResultEntry result = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.STORED);
+        result.value = new BlobReference(33 << 20, store(names.array()).root()).toByteArray();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        reader.complete(future, result, false);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(16 << 20);
+        assertThatThrownBy(future::get).cause().isInstanceOf(TaskFailed.class);
+    }
+
+    private BlobReference store(byte[] bytes) throws IOException {
+        try (BlobOutputStream out = pieces.store()) {
+            out.write(bytes);
+            return out.finish();
+        }
     }
 
     @Test

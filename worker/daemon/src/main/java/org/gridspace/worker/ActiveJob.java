@@ -15,11 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds the state that this worker keeps for one job of one space while it runs the job's tasks. Thread-safe. */
 final class ActiveJob {
-    private static final int RESULT_LEASES = 5;
     private static final long MAX_CHECK_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long DEFAULT_LEASE_MILLIS = 60_000;
-    private static final long MIN_LEASE_MILLIS = 1_000;
-    private static final long MAX_LEASE_MILLIS = 86_400_000;
 
     private final JobDescriptor card;
     private final UUID id;
@@ -40,13 +36,7 @@ final class ActiveJob {
         this.card = card;
         this.id = card.id();
         this.name = entry.name == null ? id.toString() : entry.name;
-        this.resultLeaseMillis = RESULT_LEASES * bounded(entry.leaseMillis);
-    }
-
-    private static long bounded(@Nullable Long leaseMillis) {
-        return leaseMillis == null
-                ? DEFAULT_LEASE_MILLIS
-                : Math.min(MAX_LEASE_MILLIS, Math.max(MIN_LEASE_MILLIS, leaseMillis));
+        this.resultLeaseMillis = JobSpecEntry.resultLeaseMillis(entry.leaseMillis);
     }
 
     JobDescriptor card() {

@@ -16,6 +16,7 @@ import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.keys.MemberCredentials;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,14 @@ public final class JobDescriptor {
 
     boolean hasQuorum() {
         return needs != null && needs.quorum() > 1;
+    }
+
+    /** Returns the queue that this worker's subtasks need if it is untrusted, or null in a grid without credentials. */
+    @Nullable
+    String untrustedSubtaskQueue() {
+        return credentials == null
+                ? null
+                : TaskQueues.ofUntrustedOwner(credentials.member().owner());
     }
 
     boolean isForTrustedWorkersOnly() {

@@ -287,7 +287,10 @@ final class LeasedTask {
     String subtaskQueue() {
         JobDescriptor its = job;
         JobKey key = trust.key();
-        if (its == null || its.needs() == null) {
+        String own = its == null || key != null ? null : its.untrustedSubtaskQueue();
+        if (own != null) {
+            return own;
+        } else if (its == null || its.needs() == null) {
             return String.valueOf(entry.queue);
         }
         return key != null && its.isForTrustedWorkersOnly() ? key.trustedQueue() : TaskQueues.OFFERED;

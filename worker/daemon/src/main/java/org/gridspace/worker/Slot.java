@@ -149,6 +149,12 @@ final class Slot implements Runnable {
             task.belongsTo(
                     card,
                     card.key().get(KEY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).orElse(null));
+            if (entry.subtask != null
+                    && task.trust().key() == null
+                    && card.trustsThisWorker()
+                    && client.credentials() != null) {
+                return commitAction(task, null, REFUSAL_LEASE_MILLIS); // an older host let it in; its parent runs it
+            }
             if (entry.count != null && !openBatch(task, job.get())) {
                 return commitAction(task, results(task).failure(Kind.FAILED, "malformed batch"), REFUSAL_LEASE_MILLIS);
             }

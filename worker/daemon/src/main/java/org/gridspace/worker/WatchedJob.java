@@ -104,6 +104,10 @@ final class WatchedJob {
         } else if (isShared) {
             queues.add(TaskQueues.OPEN);
         }
+        String own = job.trustsThisWorker() || job.hasQuorum() ? null : job.untrustedSubtaskQueue();
+        if (own != null && !job.isForTrustedWorkersOnly()) {
+            queues.add(own);
+        }
         // A program's own workers are all trusted, so its master never has to repeat a task for them.
         boolean mayHaveReruns = offer == null && !javas.get(0).admission().isProgramsOwn();
         if (mayHaveReruns || job.isForTrustedWorkersOnly()) {

@@ -7,7 +7,8 @@ import org.gridspace.vocabulary.ChunkHash;
 public final class ChunkNotFoundException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    ChunkNotFoundException(ChunkHash name) {
+    /** Creates the exception for a chunk, or for the root of a blob of which some chunk is missing. */
+    public ChunkNotFoundException(ChunkHash name) {
         super("the space's hosts no longer have chunk " + name);
     }
 }

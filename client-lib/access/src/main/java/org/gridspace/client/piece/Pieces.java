@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.LongPredicate;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
+import org.gridspace.wire.UploadClaim;
 
 /**
  * Stores, reads, renews and drops blobs: values that are too large for an entry and are kept on the disks of a space's
@@ -134,16 +136,13 @@ public final class Pieces implements AutoCloseable {
         }
         List<ChunkHash> found = new ArrayList<>(names);
         found.removeAll(missing.names());
-        if (!found.isEmpty()) {
-            try {
-                drop(line, found);
-            } catch (IOException e) {
-                LOG.log(
-                        System.Logger.Level.DEBUG,
-                        "cannot release uploaded data chunks after renewing them; the"
-                                + " chunks will stay until they expire in an hour",
-                        e);
-            }
+        try {
+            drop(line, found);
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "cannot release uploaded data chunks after renewing them; the chunks will stay until they expire in an hour",
+                    e);
         }
         return missing.names().isEmpty();
     }
@@ -160,9 +159,33 @@ public final class Pieces implements AutoCloseable {
         }
     }
 
+    /**
+     * Drops a result that has been read. Of an untrusted worker's result, only what that worker has uploaded is dropped.
+     *
+     * @param worker the ID of the worker that has returned the result
+     */
+    public void dropResult(BlobReference blob, UUID worker, boolean isTrusted) throws IOException {
+        try (ReconnectingChannel line = line(retryPolicy)) {
+            for (List<ChunkHash> names : parts(line, blob)) {
+                var claim = new UploadClaim(worker, names);
+                Reply reply = line.attemptOnce(now -> now.ask(claim::toRequest).answer());
+                if (!claim.isUnderstoodIn(reply) && reply instanceof Reply.PiecesMissing missing) {
+                    drop(
+                            line,
+                            names.stream()
+                                    .filter(name -> !missing.names().contains(name))
+                                    .toList()); // undoes the lookup
+                }
+                drop(line, isTrusted ? names : claim.takenOverIn(reply));
+            }
+        }
+    }
+
     private static void drop(ReconnectingChannel line, List<ChunkHash> names) throws IOException {
-        line.attemptOnce(
-                now -> now.ask(number -> new PieceRequest.Drop(number, names)).answer());
+        if (!names.isEmpty()) {
+            line.attemptOnce(now ->
+                    now.ask(number -> new PieceRequest.Drop(number, names)).answer());
+        }
     }
 
     /** Closes idle connections. Transfers in progress continue for as long as their own connections last. */

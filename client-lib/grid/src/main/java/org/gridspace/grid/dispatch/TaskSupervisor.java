@@ -153,7 +153,8 @@ final class TaskSupervisor {
         public void onOutcome(TaskRunRequest order, List<ResultVote> agreeing) {
             ResultVote vote = agreeing.get(0);
             if (vote.failure() == null
-                    || vote.failure() instanceof CancellationException
+                    || vote.isCancellation()
+                    || vote.isTrusted() && vote.failure() instanceof CancellationException
                     || order.task().isDone()) {
                 order.task().end(agreeing);
             } else if (vote.isRefused()) {

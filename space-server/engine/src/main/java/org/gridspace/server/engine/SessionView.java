@@ -70,6 +70,33 @@ public final class SessionView {
         this.scope = found.scope();
     }
 
+    /** Returns the entries that the transactions of all sessions of a party have taken. Scans all sessions. */
+    public static List<StoredEntry> heldBy(SpaceEngine engine, long party) {
+        List<StoredEntry> held = new ArrayList<>();
+        for (Session each : engine.state().sessions().all()) {
+            if (each.id().party() == party && each.scope() == null) {
+                held.addAll(new SessionView(engine, each.number()).held());
+            }
+        }
+        return held;
+    }
+
+    /** Returns whether the space has an entry that matches a well-formed template, even a held one. */
+    public static boolean contains(SpaceEngine engine, PackedEntry template) {
+        return first(engine.state(), template) >= 0;
+    }
+
+    private static long first(SpaceState state, PackedEntry template) {
+        TypeNode type = state.types().find(template.type());
+        if (type == null) {
+            return -1;
+        }
+        EntryStore store = state.store();
+        var pattern = CompiledTemplate.of(type, new Template(type.id(), template.fields()), store.hash());
+        long visible = store.visible().first(pattern, id -> true);
+        return visible >= 0 ? visible : store.held().first(pattern, id -> true);
+    }
+
     /** Returns the feature level of the space. */
     public int level() {
         return state.context().level();
@@ -145,13 +172,7 @@ public final class SessionView {
 
     /** Returns the oldest entry that matches a well-formed template, even a held one, or null if there is none. */
     public @Nullable StoredEntry find(PackedEntry template) {
-        TypeNode type = state.types().find(template.type());
-        if (type == null) {
-            return null;
-        }
-        var pattern = CompiledTemplate.of(type, new Template(type.id(), template.fields()), store.hash());
-        long visible = store.visible().first(pattern, id -> true);
-        return stored(visible >= 0 ? visible : store.held().first(pattern, id -> true));
+        return stored(first(state, template));
     }
 
     /**

@@ -5,9 +5,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import net.jini.core.entry.Entry;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobIds;
 import org.gridspace.keys.Member;
+import org.gridspace.keys.ServiceIds;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.DefinedType;
 import org.gridspace.server.engine.SessionView.StoredEntry;
@@ -176,6 +179,29 @@ final class Caller {
         List<EntryFields> tasks = tasksIn(view.held());
         tasks.removeIf(task -> !entry.shares("job", task));
         return tasks;
+    }
+
+    /** Returns whether the field {@code worker} of an entry has the ID of one of the member's own workers. */
+    boolean isWorkerOf(EntryFields entry) {
+        try {
+            UUID id = UUID.fromString(String.valueOf(entry.plain("worker")));
+            return entry.hasText("worker", id.toString()) && ServiceIds.belongsTo(member, id);
+        } catch (IllegalArgumentException notAnId) {
+            return false;
+        }
+    }
+
+    /** Returns whether the space has an entry that matches a template. */
+    boolean finds(Entry template) {
+        return view.find(EntryClassifier.pack(template)) != null;
+    }
+
+    /** Returns the entry of the job that an entry names, or null if that job has ended. */
+    @Nullable
+    EntryFields jobOf(EntryFields entry) {
+        UUID job = entry.job();
+        StoredEntry found = job == null ? null : view.find(EntryClassifier.pack(JobEntry.template(job)));
+        return found == null ? null : fieldsOf(found);
     }
 
     /** Returns whether a registration or match set is the member's own and selects nothing but the list of jobs. */

@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.LongSupplier;
-import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Request;
@@ -40,15 +39,13 @@ final class ChunkHolderRules {
     void admit(Caller caller, EntryFields entry, long leaseMillis) throws AccessRefusedException {
         UUID job = entry.job();
         ByteBuffer content = entry.value("content");
-        byte[] name = FieldValueTextConverter.parse(
-                String.class.getName(), caller.member().name());
         if (job == null
                 || content == null
                 || entry.packed().length > MAX_BYTES
                 || leaseMillis <= 0
                 || leaseMillis > ChunkHolderEntry.LEASE_MILLIS
                 || !entry.isDecodable()
-                || !entry.has("member", ByteBuffer.wrap(name))) {
+                || !entry.hasText("member", caller.member().name())) {
             throw caller.denied(
                     "offer chunks to other workers with this entry",
                     "it must name a job, its data and the member itself, contain valid values of at most " + MAX_BYTES

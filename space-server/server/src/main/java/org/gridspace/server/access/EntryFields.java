@@ -1,6 +1,7 @@
 package org.gridspace.server.access;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 record EntryFields(ClassifiedType type, byte[] packed) {
     private static final int MAX_NAME_CHARS = 100;
     private static final int MAX_COPIED_BYTES = 1 << 10;
+    private static final int MAX_PLAIN_BYTES = 64 << 10;
     private static final int INTEGER_BYTES = 1 + Integer.BYTES;
     private static final int UUID_BYTES = 1 + 2 * Long.BYTES;
     private static final byte UUID_TAG =
@@ -67,6 +69,29 @@ record EntryFields(ClassifiedType type, byte[] packed) {
     /** Returns whether a field is set, and has the same value in another entry. */
     boolean shares(String field, EntryFields other) {
         return has(field, other.value(field));
+    }
+
+    /** Returns whether a field has the same value in another entry, or is null in both. */
+    boolean agrees(String field, EntryFields other) {
+        return Objects.equals(value(field), other.value(field));
+    }
+
+    /** Returns the string, number or boolean in a field, or null if it has none, or a malformed or huge one. */
+    @Nullable
+    Object plain(String field) {
+        ByteBuffer value = value(field);
+        try {
+            return value == null || value.remaining() > MAX_PLAIN_BYTES
+                    ? null
+                    : FieldValueTextConverter.describe(Arrays.copyOfRange(packed, value.position(), value.limit()));
+        } catch (IllegalArgumentException malformed) {
+            return null;
+        }
+    }
+
+    /** Returns whether a field is set to the given text. */
+    boolean hasText(String field, String text) {
+        return has(field, ByteBuffer.wrap(FieldValueTextConverter.parse(String.class.getName(), text)));
     }
 
     /** Returns the ID in the field {@code job} or {@code ofJob}, or null if that field does not contain one. */

@@ -5,18 +5,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Supplier;
 import net.jini.core.entry.Entry;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.job.ControlEntry;
 import org.gridspace.job.ElementCountEntry;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.OfferEntry;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.TimingEntry;
+import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -76,12 +80,18 @@ final class MemberEntryRules implements EntryRules {
             if (entry.isOf(OfferEntry.class)) {
                 throw caller.denied("write this offer", "its class is obsolete; upgrade the worker");
             }
+            checkWorker(entry);
+            if (entry.isOf(WorkerReportEntry.class)) {
+                checkFaultReport(entry);
+            }
             limiter.admit(caller, entry, written.leaseMillis());
         } else if (kind == EntryKind.TIMING && caller.has(Right.RUN_JOBS)) {
             timings.admit(caller, caller.type(written.typeId()), entry, written.leaseMillis());
         } else if (kind == EntryKind.CHUNK_HOLDER && caller.has(Right.RUN_JOBS)) {
             holders.admit(caller, entry, written.leaseMillis());
-        } else if (!isReportOnHeldTask(entry)) {
+        } else if (isReportOnHeldTask(entry)) {
+            checkWorker(entry);
+        } else {
             if (isReport(entry) && caller.has(Right.RUN_JOBS) && !caller.controlsJobOf(entry)) {
                 // Not logged as a denial, because an honest worker's report can arrive just after its lease has ended.
                 throw new AccessRefusedException(
@@ -90,6 +100,37 @@ final class MemberEntryRules implements EntryRules {
                                 + " may not write this entry about a task: a worker can report only on a task that it has leased");
             }
             checkMasterWrite(entry);
+        }
+    }
+
+    /** Masters show and avoid the worker that an entry names, so nobody may name a worker of another member. */
+    private void checkWorker(EntryFields entry) throws AccessRefusedException {
+        boolean needsName = entry.has("worker") || entry.isOf(WorkerReportEntry.class);
+        if (needsName && !caller.controlsJobOf(entry) && !caller.isWorkerOf(entry)) {
+            throw caller.denied("write this " + entry.className(), "it must name one of the member's own workers");
+        }
+    }
+
+    /** A crash ends the session that had the lease, but a master believes its report only with the job's key. */
+    private void checkFaultReport(EntryFields report) throws AccessRefusedException {
+        if (!report.has("crash") && !caller.controlsJobOf(report) && !caller.hasLeasedFromJobOf(report)) {
+            // Not logged as a denial, because a new leader does not know an honest worker's earlier leases.
+            throw new AccessRefusedException(
+                    Refusal.DENIED, caller.member() + " may report only on a job from which it has leased a task");
+        }
+    }
+
+    private void checkCancellation(EntryFields result) throws AccessRefusedException {
+        UUID job = result.job();
+        if (!result.hasText("kind", ResultEntry.Kind.CANCELLED.toString()) || caller.controlsJobOf(result)) {
+            return;
+        }
+        boolean isRequested = job != null
+                && result.plain("number") instanceof Number number
+                && caller.finds(ControlEntry.cancelTask(job, number.intValue()));
+        if (!isRequested) {
+            throw caller.denied(
+                    "report this task as cancelled", "neither the job's program nor an administrator has cancelled it");
         }
     }
 
@@ -174,6 +215,8 @@ final class MemberEntryRules implements EntryRules {
         }
         for (int i = 0; i < unanswered.size(); i++) {
             if (isResultOf(unanswered.get(i), result)) {
+                checkWorker(result);
+                checkCancellation(result);
                 unanswered.remove(i);
                 return;
             }

@@ -9,6 +9,7 @@ import org.gridspace.server.access.EntryRules.Use;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.server.engine.command.Completions;
+import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Operation;
@@ -26,6 +27,7 @@ public final class RequestAuthorizer {
     private final Caller caller;
     private final EntryRules entries;
     private final WorkerLockLimiter locks;
+    private final LeaseLimiter leases;
 
     /** Creates the authorizers of one leader term, which share its caches and counters. */
     public static final class Factory {
@@ -63,6 +65,7 @@ public final class RequestAuthorizer {
         this.locks = locks;
         this.caller = caller;
         this.entries = entries;
+        this.leases = new LeaseLimiter(caller);
     }
 
     /**
@@ -77,7 +80,7 @@ public final class RequestAuthorizer {
                 requireApplicationRights();
                 return new Request.Guarded(guarded.guards(), check(guarded.request()));
             }
-            return check(request);
+            return caller.has(Right.WRITE) || caller.view().isScoped() ? check(request) : leases.limit(check(request));
         } catch (AccessRefusedException e) {
             if (request instanceof Operation && caller.view().isDone(request.sequence())) {
                 return request;
@@ -98,7 +101,10 @@ public final class RequestAuthorizer {
                 return request;
             }
             caller.require(Right.RUN_JOBS);
-            scope.task();
+            EntryFields task = scope.task();
+            if (!caller.has(Right.WRITE) && caller.jobOf(task) == null) { // a chain of subtasks could outlive it
+                throw new AccessRefusedException(Refusal.OUT_OF_SCOPE, "the task's job has ended");
+            }
         } else if (transactionOf(request) != 0) {
             caller.require(Right.TRANSACTIONS);
         }

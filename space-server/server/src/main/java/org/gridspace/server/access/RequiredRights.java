@@ -11,6 +11,7 @@ import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Request;
+import org.gridspace.wire.UploadClaim;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +82,9 @@ public final class RequiredRights {
 
     /** Returns the first right that the request requires and that is not in {@code rights}, or null if there is none. */
     public static @Nullable Right missing(Request request, Set<Right> rights) {
-        if (rights.contains(Right.RUN_JOBS) && ALLOWED_TO_WORKERS.contains(request.getClass())) {
+        if (request instanceof PieceRequest chunks && UploadClaim.in(chunks) != null) {
+            return missing(new PieceRequest.Drop(0, List.of()), rights);
+        } else if (rights.contains(Right.RUN_JOBS) && ALLOWED_TO_WORKERS.contains(request.getClass())) {
             return null;
         }
         for (Right right : requiredFor(request)) {

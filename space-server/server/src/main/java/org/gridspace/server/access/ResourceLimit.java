@@ -41,6 +41,13 @@ public enum ResourceLimit {
     private static final int TOTAL_DEFAULT_FACTOR = 4;
     private static final int FLEET_FACTOR = 3;
 
+    /** An eighth of the host's heap, but enough for two results of the largest size that fits into an entry. */
+    private static final long LENDER_BYTES =
+            Math.max(16 << 20, Math.min(1L << 40, Runtime.getRuntime().maxMemory() / 8));
+
+    /** About the memory that an entry needs besides its fields. */
+    private static final int BYTES_PER_ENTRY = 256;
+
     private final long memberDefault;
 
     ResourceLimit(long memberDefault) {
@@ -54,6 +61,9 @@ public enum ResourceLimit {
 
     /** Returns a member's limit if no rule sets one. */
     long memberDefault(Member member) {
+        if (member.isLender() && (this == BYTES || this == ENTRIES)) {
+            return this == BYTES ? LENDER_BYTES : LENDER_BYTES / BYTES_PER_ENTRY;
+        }
         return this == CONNECTIONS && mayBeFleet(member) ? FLEET_FACTOR * memberDefault : memberDefault;
     }
 

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskQueues;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.task.SubtaskResultEntry;
@@ -15,9 +16,12 @@ import org.gridspace.wire.Request;
 /**
  * The entry access rules for the scoped session of a task. The engine confines such a session to its job. These rules
  * also deny access to the entries that Gridspace uses to run the job, except for those that belong to the task. The
- * rules are the same for every member, because the requests come from the task's code. Confined to the space's thread.
+ * rules are the same for every member, because the requests come from the task's code, except for the queue of
+ * subtasks. Confined to the space's thread.
  */
 final class TaskEntryRules implements EntryRules {
+    private static final List<String> INHERITED_FIELDS = List.of("code", "inputs", "owner", "sandbox");
+
     private final Caller caller;
 
     TaskEntryRules(Caller caller) {
@@ -46,8 +50,35 @@ final class TaskEntryRules implements EntryRules {
                         Refusal.OUT_OF_SCOPE,
                         "a task may not write this " + entry.className()
                                 + "; each field must contain a valid value of its declared type");
+            } else if (entry.kind() == EntryKind.TASK) {
+                checkSubtask(entry, task());
             }
         }
+    }
+
+    /** A subtask is any code that its writer likes, so it must not reach a worker that grants more than the writer's. */
+    private void checkSubtask(EntryFields subtask, EntryFields parent) throws AccessRefusedException {
+        String queue = TaskQueues.ofUntrustedOwner(caller.member().owner());
+        if (!INHERITED_FIELDS.stream().allMatch(field -> subtask.agrees(field, parent))) {
+            throw new AccessRefusedException(
+                    Refusal.OUT_OF_SCOPE,
+                    "a subtask must have the code, inputs, owner and sandbox level of its parent");
+        } else if (!subtask.hasText("queue", queue) && !isTrustedByJobOf(parent)) {
+            // A worker of the previous release gets this refusal, and its task then runs the subtask itself.
+            throw new AccessRefusedException(
+                    Refusal.LIMIT,
+                    "the job does not trust this worker, so its subtasks belong in the queue '" + queue + "'");
+        }
+    }
+
+    private boolean isTrustedByJobOf(EntryFields task) {
+        if (caller.controlsJobOf(task)) {
+            return true;
+        }
+        EntryFields job = caller.jobOf(task);
+        return job != null
+                && job.plain("trustedOwners") instanceof String owners
+                && List.of(owners.split(",")).contains(caller.member().owner());
     }
 
     @Override

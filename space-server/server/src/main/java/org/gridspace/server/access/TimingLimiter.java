@@ -1,14 +1,9 @@
 package org.gridspace.server.access;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.LongSupplier;
-import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.job.TimingEntry;
-import org.gridspace.keys.ServiceIds;
 import org.gridspace.server.engine.SessionView.DefinedType;
 import org.gridspace.vocabulary.Refusal;
 
@@ -25,7 +20,7 @@ final class TimingLimiter {
     static final int MAX_PER_SPACE = 2 * TimingEntry.MAX_PER_SPACE;
 
     private static final int OTHER_FIELD_BYTES = 128;
-    private static final int ID_CHARS = 36;
+
     private static final long RECOUNT_PAUSE_MILLIS = 1_000;
 
     private final LongSupplier clock;
@@ -49,7 +44,7 @@ final class TimingLimiter {
                 || leaseMillis <= 0
                 || leaseMillis > TimingEntry.LEASE_MILLIS
                 || !entry.isDecodable()
-                || !namesOwnWorker(caller, entry)) {
+                || !caller.isWorkerOf(entry)) {
             throw caller.denied(
                     "write these task timings",
                     "they must name one of the member's own workers, contain valid values of at most "
@@ -82,20 +77,5 @@ final class TimingLimiter {
         }
         account.entries++;
         return true;
-    }
-
-    private static boolean namesOwnWorker(Caller caller, EntryFields entry) {
-        ByteBuffer value = entry.value("worker");
-        if (value == null || value.remaining() <= ID_CHARS) {
-            return false;
-        }
-        try {
-            UUID id = UUID.fromString(
-                    new String(entry.packed(), value.position() + 1, ID_CHARS, StandardCharsets.US_ASCII));
-            byte[] canonical = FieldValueTextConverter.parse(String.class.getName(), id.toString());
-            return value.equals(ByteBuffer.wrap(canonical)) && ServiceIds.belongsTo(caller.member(), id);
-        } catch (IllegalArgumentException notAnId) {
-            return false;
-        }
     }
 }

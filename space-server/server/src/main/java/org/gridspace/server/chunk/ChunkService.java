@@ -5,11 +5,13 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -17,11 +19,13 @@ import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.keys.Identity;
+import org.gridspace.server.chunk.LenderUploads.Uploader;
 import org.gridspace.server.memory.FatalErrors;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
+import org.gridspace.wire.UploadClaim;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +39,8 @@ public final class ChunkService implements AutoCloseable {
     private static final int THREADS_FOR_CLIENTS = 4;
     private static final int THREADS_FOR_HOSTS = 2;
     private static final long IDLE_SECONDS = 10;
+    private static final long SWEEP_SECONDS = 2;
+    private static final int DROPS_PER_REQUEST = 16;
     private static final long CLEANUP_INTERVAL_MINUTES = 5;
 
     private final @Nullable Path persistentDirectory;
@@ -43,6 +49,7 @@ public final class ChunkService implements AutoCloseable {
     private final ScheduledThreadPoolExecutor forHosts = threads(THREADS_FOR_HOSTS);
     private final UnreachableHosts unreachableHosts = new UnreachableHosts(System::nanoTime);
     private final SentChunks sentChunks = new SentChunks();
+    private final AtomicBoolean isSweepDue = new AtomicBoolean();
     private final LongAdder sentBytes = new LongAdder();
     private @Nullable ChunkDirectory folder; // this field and the next are guarded by this
     private @Nullable ChunkStore store;
@@ -94,6 +101,34 @@ public final class ChunkService implements AutoCloseable {
         return present;
     }
 
+    /** Makes sure that uploads are dropped when their jobs have ended. Nothing runs while no lender has any. */
+    private void sweepLater(ChunkStore here) {
+        if (!closed && !here.uploads().uploaders().isEmpty() && isSweepDue.compareAndSet(false, true)) {
+            forClients.schedule(() -> sweep(here), SWEEP_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    private void sweep(ChunkStore here) {
+        isSweepDue.set(false);
+        for (Uploader lender : here.uploads().uploaders()) {
+            lender.areJobsOver()
+                    .thenAcceptAsync(
+                            areOver -> drop(areOver ? here.uploads().removeAll(lender) : List.of(), lender),
+                            forClients);
+        }
+        sweepLater(here);
+    }
+
+    private void drop(List<ChunkHash> names, Uploader lender) {
+        try (Session session = openClientSession(lender::otherHosts)) {
+            for (int from = 0; from < names.size(); from += DROPS_PER_REQUEST) {
+                session.answer(
+                        new PieceRequest.Drop(0, names.subList(from, Math.min(names.size(), from + DROPS_PER_REQUEST))),
+                        null);
+            }
+        }
+    }
+
     /** Executes the chunk requests of one connection, which arrive one at a time. */
     public final class Session implements AutoCloseable {
         private final Executor threads;
@@ -113,8 +148,13 @@ public final class ChunkService implements AutoCloseable {
          * thread if the host is shutting down.
          */
         public void ask(PieceRequest request, Consumer<Reply> receiver) {
+            ask(request, null, receiver);
+        }
+
+        /** @param lender the lender to whom the references that the request adds are charged, or null */
+        public void ask(PieceRequest request, @Nullable Uploader lender, Consumer<Reply> receiver) {
             try {
-                threads.execute(() -> receiver.accept(answer(request)));
+                threads.execute(() -> receiver.accept(answer(request, lender)));
             } catch (RejectedExecutionException e) {
                 receiver.accept(shuttingDown(request));
             }
@@ -125,9 +165,9 @@ public final class ChunkService implements AutoCloseable {
          * would swallow the exception.
          */
         @SuppressWarnings("checkstyle:IllegalCatch")
-        private Reply answer(PieceRequest request) {
+        private Reply answer(PieceRequest request, @Nullable Uploader lender) {
             try {
-                Reply reply = reply(request);
+                Reply reply = lender == null ? reply(request) : charged(request, lender);
                 if (reply instanceof Reply.PieceIs piece) {
                     sentBytes.add(piece.bytes().length);
                 }
@@ -158,10 +198,59 @@ public final class ChunkService implements AutoCloseable {
             return new Reply.Refused(request.sequence(), Refusal.UNREACHABLE, "the host is shutting down");
         }
 
+        /** Executes a lender's upload or lookup. The references are recorded first, and those that were not added are removed. */
+        private Reply charged(PieceRequest request, Uploader lender) throws IOException {
+            ChunkStore here = store();
+            List<ChunkHash> names = request instanceof PieceRequest.Put put
+                    ? List.of(put.name())
+                    : ((PieceRequest.Find) request).names();
+            List<ChunkHash> unused = new ArrayList<>();
+            long capacity = here.capacity();
+            try {
+                for (ChunkHash name : names) {
+                    int length = request instanceof PieceRequest.Put put ? put.bytes().length : here.length(name);
+                    if (!here.uploads().tryAdd(lender, name, length, capacity)) {
+                        return refused(
+                                request,
+                                lender.member()
+                                        + " has no room for more results that have not been read. A lender may use a quarter of the host's "
+                                        + (capacity >> 20) + " MiB for large values, and all lenders half");
+                    }
+                    unused.add(name);
+                }
+                Reply reply = reply(request);
+                if (reply instanceof Reply.PiecesMissing missing) {
+                    unused = missing.names();
+                } else if (reply instanceof Reply.Done) {
+                    unused = List.of();
+                }
+                return reply;
+            } finally {
+                unused.forEach(name -> here.uploads().remove(lender, name));
+                sweepLater(here);
+            }
+        }
+
+        /** The lender may have uploaded to an earlier leader, so all hosts are asked. */
+        private Reply claim(ChunkStore here, UploadClaim claim, long sequence) {
+            List<ChunkHash> rest = new ArrayList<>(claim.names());
+            rest.removeAll(here.uploads().claim(claim));
+            if (!rest.isEmpty()) {
+                var ofRest = new UploadClaim(claim.worker(), rest);
+                others.broadcastOnce(host -> host.ask(ofRest::toRequest).answer())
+                        .answers()
+                        .forEach(reply -> rest.removeAll(ofRest.takenOverIn(reply)));
+            }
+            return new Reply.PiecesMissing(sequence, rest);
+        }
+
         private Reply reply(PieceRequest request) throws IOException {
             ChunkStore here = store();
             long sequence = request.sequence();
-            if (request instanceof PieceRequest.Find find) {
+            UploadClaim claim = UploadClaim.in(request);
+            if (claim != null) {
+                return claim(here, claim, sequence);
+            } else if (request instanceof PieceRequest.Find find) {
                 List<ChunkHash> missing = here.missing(find.names());
                 others.broadcast(host -> new ChunkReplicator(here, host).find(find.names()));
                 return new Reply.PiecesMissing(sequence, missing);

@@ -57,6 +57,7 @@ public final class ChunkStore {
     private final Map<ChunkHash, StoredChunk> all = new ConcurrentHashMap<>();
 
     private final AtomicLong bytes = new AtomicLong();
+    private final LenderUploads uploads = new LenderUploads();
     private final AtomicLong unfinished = new AtomicLong();
 
     /**
@@ -123,6 +124,22 @@ public final class ChunkStore {
         return nanoTime.getAsLong() + RETENTION.toNanos();
     }
 
+    /** Returns the record of the references that lenders have added. */
+    LenderUploads uploads() {
+        return uploads;
+    }
+
+    /** Returns the size in bytes up to which the store may grow. */
+    long capacity() {
+        return (bytes.get() + freeBytes.getAsLong()) / 2;
+    }
+
+    /** Returns the size of a chunk, or 0 if it is not stored. */
+    int length(ChunkHash name) {
+        StoredChunk kept = all.get(name);
+        return kept == null ? 0 : kept.length;
+    }
+
     /** Returns the total size of all chunks in bytes. */
     public long bytes() {
         return bytes.get();
@@ -169,6 +186,7 @@ public final class ChunkStore {
         } catch (IOException e) {
             return kept;
         }
+        uploads.forget(name);
         bytes.addAndGet(-kept.length);
         return null;
     }
@@ -300,6 +318,7 @@ public final class ChunkStore {
             } catch (IOException e) {
                 return kept; // retried at the next cleanup
             }
+            uploads.forget(name);
             bytes.addAndGet(-kept.length);
             return null;
         });

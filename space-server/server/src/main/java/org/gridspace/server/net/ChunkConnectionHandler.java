@@ -12,13 +12,17 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.client.session.Endpoint;
 import org.gridspace.keys.Member;
 import org.gridspace.server.access.RequiredRights;
 import org.gridspace.server.access.Right;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.chunk.ChunkService;
+import org.gridspace.server.chunk.LenderUploads;
 import org.gridspace.server.memory.FatalErrors;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.ClientPreface;
@@ -160,9 +164,41 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
             if (missing != null) {
                 answer(new Reply.Refused(request.sequence(), Refusal.DENIED, permits.refusal(member, missing)));
                 return;
+            } else if (!isFromHost
+                    && !rights.contains(Right.WRITE)
+                    && (request instanceof PieceRequest.Put
+                            || request instanceof PieceRequest.Find && rights.contains(Right.RUN_JOBS))) {
+                upload(request, member);
+                return;
             }
         }
         chunkSession.ask(request, this::answer);
+    }
+
+    /** The refusal is temporary, because a worker has no lease for a moment when its batch is split. */
+    private void upload(PieceRequest request, Member lender) {
+        Set<UUID> jobs = loop.service().isOpen() ? loop.service().jobs().leasedBy(lender) : Set.of();
+        if (jobs.isEmpty()) {
+            answer(new Reply.Refused(
+                    request.sequence(),
+                    Refusal.UNREACHABLE,
+                    lender + " may upload only to the leader of the space, and only while it has leased a task"));
+        } else {
+            chunkSession.ask(request, new LeaseHolder(lender, jobs, loop), this::answer);
+        }
+    }
+
+    private record LeaseHolder(Member member, Set<UUID> jobs, SpaceEventLoop loop) implements LenderUploads.Uploader {
+        @Override
+        public CompletableFuture<Boolean> areJobsOver() {
+            return loop.ask(() -> jobs.stream().noneMatch(loop.service().jobs()::isRunning))
+                    .exceptionally(spaceIsClosed -> true);
+        }
+
+        @Override
+        public List<Endpoint> otherHosts() {
+            return loop.otherHosts();
+        }
     }
 
     /** Sends a reply. May be called on any thread. */

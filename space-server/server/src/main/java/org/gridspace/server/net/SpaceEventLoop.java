@@ -151,7 +151,7 @@ final class SpaceEventLoop implements LocalReplica {
         requests++;
     }
 
-    private <T> CompletableFuture<T> ask(Supplier<T> question) {
+    <T> CompletableFuture<T> ask(Supplier<T> question) {
         try {
             return CompletableFuture.supplyAsync(question, this::execute);
         } catch (RejectedExecutionException e) {

@@ -13,6 +13,7 @@ import java.util.function.LongFunction;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.keys.Member;
+import org.gridspace.server.access.JobView;
 import org.gridspace.server.access.RequestAuthorizer;
 import org.gridspace.server.access.Right;
 import org.gridspace.server.access.SpaceAccessControl;
@@ -162,6 +163,11 @@ public final class SpaceService {
             authorizers = new RequestAuthorizer.Factory(permits, this::nowMillis);
         }
         return authorizers.create(member, rights, new SessionView(engine, session));
+    }
+
+    /** Returns a view of the jobs as they are now. */
+    public JobView jobs() {
+        return new JobView(engine);
     }
 
     /** Returns whether a session is the scoped session of a task. */

@@ -20,6 +20,7 @@ import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobIds;
 import org.gridspace.job.JobKeyEntry;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.OfferEntry;
 import org.gridspace.job.OutputEntry;
@@ -27,9 +28,11 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskEntry;
+import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.ThanksEntry;
 import org.gridspace.job.WorkerOfferEntry;
+import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.keys.Role;
 import org.gridspace.task.SharedEntry;
 import org.gridspace.task.SubtaskResultEntry;
@@ -280,6 +283,93 @@ class JobProtectionTest extends JobScenario {
         children.parent = 5L;
         assertThat(((Reply.FoundBatch) lender.takeAll(children)).entries()).hasSize(1);
         assertAccepted(ada.read(QueuedTaskEntry.subtask(job, 7)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LENDER", "WORKER"})
+    void subtask_ofAnUntrustedWorker_reachesOnlyTheWorkersOfItsOwner(Role role) throws Exception {
+        RawSession worker = open(role);
+        RawSession task = scope(worker, role, submitAndLease(worker, task(job, 0)));
+        QueuedTaskEntry subtask = subtask(job, 0, 8);
+
+        for (String queue :
+                Arrays.asList(TaskQueues.OPEN, TaskQueues.OFFERED, TaskQueues.ofUntrustedOwner("ada"), null)) {
+            subtask.queue = queue;
+            assertRefused(task.write(subtask), Refusal.LIMIT);
+            assertRefused(task.commit(task.begin(), subtask), Refusal.LIMIT);
+        }
+        subtask.queue = TaskQueues.ofUntrustedOwner(role.toString());
+        assertAccepted(task.write(subtask));
+    }
+
+    @Test
+    void subtask_ofATrustedLender_mayUseAnyQueueButOnlyItsParentsCodeAndInputs() throws Exception {
+        JobSpecEntry spec = spec(job);
+        spec.trustedOwners = "lab,lender";
+        ada.put(spec);
+        RawSession lender = open(Role.LENDER);
+        RawSession task = scope(lender, Role.LENDER, submitAndLease(lender, task(job, 0)));
+
+        for (String field : List.of("code", "inputs", "owner", "sandbox")) {
+            QueuedTaskEntry changed = subtask(job, 0, 8);
+            QueuedTaskEntry.class.getField(field).set(changed, "another");
+            assertRefused(task.write(changed), Refusal.OUT_OF_SCOPE);
+        }
+        QueuedTaskEntry open = subtask(job, 0, 8);
+        open.queue = TaskQueues.OPEN;
+        assertAccepted(task.write(open));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LENDER", "WORKER"})
+    void cancelledResult_unlessThatTaskWasCancelled_isDeniedAndNamesTheMember(Role role) throws Exception {
+        RawSession worker = open(role);
+        long lease = submitAndLease(worker, task(job, 0));
+        TaskResultEntry cancelled = TaskResultEntry.of(task(job, 0), ResultEntry.Kind.CANCELLED);
+        ada.put(ControlEntry.cancelTask(job, 1));
+
+        assertThat(worker.commit(lease, cancelled))
+                .asString()
+                .contains("DENIED", role + " (" + role + ")", "cancelled");
+        ada.put(ControlEntry.cancelTask(job, 0));
+        assertAccepted(worker.commit(lease, cancelled));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LENDER", "WORKER"})
+    void entries_thatNameAnotherMembersWorker_areDenied(Role role) throws Exception {
+        RawSession worker = open(role);
+        long lease = submitAndLease(worker, task(job, 0));
+        var offer = new WorkerOfferEntry();
+        offer.job = job;
+
+        for (Entry entry : List.of(
+                WorkerReportEntry.template(job), offer, OutputEntry.template(job, 0), TaskAttempt.template(job, 0))) {
+            entry.getClass().getField("worker").set(entry, workerOf(Role.ADMIN));
+            assertDenied(worker.write(entry, 10_000));
+            entry.getClass().getField("worker").set(entry, workerOf(role));
+            assertAccepted(worker.write(entry, 10_000));
+        }
+        TaskResultEntry result = result(job, 0);
+        result.worker = workerOf(Role.ADMIN);
+        assertDenied(worker.commit(lease, result));
+        result.worker = workerOf(role);
+        assertAccepted(worker.commit(lease, result));
+    }
+
+    @Test
+    void report_withoutARecentLease_isDeniedUnlessItIsOfACrash() throws Exception {
+        RawSession lender = open(Role.LENDER);
+        WorkerReportEntry report = WorkerReportEntry.template(job);
+        report.worker = workerOf(Role.LENDER);
+
+        assertDenied(lender.write(report, 10_000));
+        report.crash = "which the master believes only with a proof";
+        assertAccepted(lender.write(report, 10_000));
+        report.crash = null;
+        long lease = submitAndLease(lender, task(job, 0));
+        assertAccepted(lender.ask(n -> new Request.Abort(n, lease)));
+        assertAccepted(lender.write(report, 10_000));
     }
 
     @Test

@@ -7,13 +7,16 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobIds;
+import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
+import org.gridspace.keys.ServiceIds;
 import org.gridspace.task.JobBound;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.ClientPreface;
@@ -102,6 +105,17 @@ abstract class JobScenario {
         return scoped;
     }
 
+    static JobSpecEntry spec(UUID job) {
+        var spec = new JobSpecEntry();
+        spec.job = job;
+        return spec;
+    }
+
+    /** Returns a new ID for a worker of the member that is named after its role. */
+    String workerOf(Role role) throws Exception {
+        return ServiceIds.newId(member(role.toString(), role).member()).toString();
+    }
+
     static QueuedTaskEntry task(UUID job, int number) {
         QueuedTaskEntry task = QueuedTaskEntry.template(job, number);
         task.attempt = ATTEMPT;
@@ -117,7 +131,7 @@ abstract class JobScenario {
         QueuedTaskEntry subtask = QueuedTaskEntry.subtask(job, number);
         subtask.root = root;
         subtask.parent = 5L;
-        subtask.queue = TaskQueues.OPEN;
+        subtask.queue = TaskQueues.ofUntrustedOwner(Role.LENDER.toString());
         return subtask;
     }
 
@@ -129,6 +143,9 @@ abstract class JobScenario {
 
     /** Lets {@code ada} submit a task and a worker lease it. Returns the lease. */
     long submitAndLease(RawSession worker, QueuedTaskEntry task) throws Exception {
+        if (ada.read(JobEntry.template(task.job)) instanceof Reply.NothingFound) {
+            ada.put(spec(task.job));
+        }
         ada.put(task);
         return worker.lease(task);
     }

@@ -22,15 +22,24 @@ import net.jini.core.entry.Entry;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
+import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.OutputEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.TimingEntry;
+import org.gridspace.job.WorkerReportEntry;
+import org.gridspace.keys.Member;
 import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
 import org.gridspace.task.JobBound;
+import org.gridspace.task.SharedEntry;
 import org.gridspace.task.SubtaskResult;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.vocabulary.ChunkHash;
@@ -49,6 +58,7 @@ import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
+import org.gridspace.wire.UploadClaim;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -95,8 +105,32 @@ class LenderRightsTest extends JobScenario {
             Tile                |                    |                    | read take batch write
             TimingEntry         |                    |                    |
             WorkerOfferEntry    | write              | write commit       |
-            WorkerReportEntry   | write              | write commit       |
+            WorkerReportEntry   |                    | write commit       |
             """;
+
+    /**
+     * The bounds of all that a lender may write: the bytes of one entry, the number of entries, and the longest lease in
+     * seconds, for a job with the default lease. Every entry also counts toward the lender's share of the space, which is
+     * an eighth of the host's heap, and "share" means that only this limits it. Large results are in {@code
+     * LenderUploadsTest}, and shared objects have the limits of their heap.
+     */
+    private static final String BOUNDS = """
+            ChunkHolderEntry   | 256   | 1024  | %d
+            JobKeyRequestEntry | 8192  | 8000  | 30
+            OutputEntry        | share | share | 300
+            QueuedTaskEntry    | share | share | 300
+            SharedEntry        | share | share | 300
+            SubtaskResultEntry | share | share | 300
+            TaskAttempt        | share | share | 300
+            TaskCheckpoint     | share | share | 300
+            TaskProgress       | share | share | 300
+            TaskResultEntry    | share | share | 300
+            Tile               | share | share | 300
+            TimingEntry        | %d    | 512   | %d
+            WorkerOfferEntry   | 8192  | 8000  | 30
+            WorkerReportEntry  | 8192  | 8000  | 30
+            """.formatted(
+                    ChunkHolderEntry.LEASE_MILLIS / 1_000, TimingEntry.MAX_BYTES, TimingEntry.LEASE_MILLIS / 1_000);
 
     private static final byte[] BYTES = {1};
     private static final ChunkHash HASH = ChunkHash.of(BYTES);
@@ -126,7 +160,7 @@ class LenderRightsTest extends JobScenario {
     }
 
     /** Returns an entry that has everything in common with task 0 of a job, and every field that grants access. */
-    private static Entry sample(Class<?> entryClass, UUID job) throws ReflectiveOperationException {
+    private Entry sample(Class<?> entryClass, UUID job) throws Exception {
         Map<String, Object> values = Map.of(
                 "job",
                 job,
@@ -148,7 +182,9 @@ class LenderRightsTest extends JobScenario {
                 field.set(entry, values.get(field.getName()));
             }
         }
-        if (entry instanceof SubtaskResult result) {
+        if (entry instanceof WorkerReportEntry report) {
+            report.worker = workerOf(Role.LENDER);
+        } else if (entry instanceof SubtaskResult result) {
             result.subtask = 9L;
         } else if (entry instanceof SubtaskResultEntry result) {
             result.root = 0;
@@ -213,6 +249,114 @@ class LenderRightsTest extends JobScenario {
         }
         assertThat(table.toString().replaceAll(" +", " ").lines().map(String::strip))
                 .containsExactlyElementsOf(ENTRIES.replaceAll(" +", " ").lines().toList());
+    }
+
+    private static List<String[]> rows(String table) {
+        return table.lines().map(line -> line.split(" *\\| *", -1)).toList();
+    }
+
+    @Test
+    void everyClassThatALenderMayWrite_hasItsBounds() {
+        List<String> writable =
+                new ArrayList<>(List.of("ChunkHolderEntry", "QueuedTaskEntry", "SubtaskResultEntry", "TimingEntry"));
+        rows(ENTRIES).stream()
+                .filter(row -> String.join(" ", row).matches(".*(write|commit).*"))
+                .forEach(row -> writable.add(row[0]));
+
+        assertThat(rows(BOUNDS)).map(row -> row[0]).containsExactlyInAnyOrderElementsOf(writable);
+    }
+
+    /** Writes an entry in the way that is open to a lender. Returns whether it was accepted. */
+    private boolean write(Entry entry, long leaseMillis) throws Exception {
+        boolean isSubtaskResult = entry instanceof SubtaskResultEntry;
+        long lease = submitAndLease(lender, isSubtaskResult ? subtask(job, 0, 9) : task(job, 0));
+        boolean isOfTask = entry instanceof QueuedTaskEntry
+                || ENTRIES.lines().anyMatch(row -> row.matches(entry.getClass().getSimpleName() + " .*write"));
+        long id = UUID.randomUUID().getLeastSignificantBits();
+        assertAccepted(lender.ask(n -> new Request.OpenScope(n, 0, id, LONG, lease, "job", Long.MAX_VALUE)));
+        try (RawSession task = connect(Role.LENDER, 0)) {
+            task.ask(n -> new Request.AttachSession(n, 0, id, 0));
+            RawSession writer = isOfTask ? task : lender;
+            NewEntry written = writer.newEntry(entry, leaseMillis);
+            long transaction = isOfTask ? task.begin() : lease;
+            return writer.ask(n -> new Request.Commit(n, transaction, List.of(written))) instanceof Reply.Committed;
+        }
+    }
+
+    @Test
+    void everyClassThatALenderMayWrite_endsWhenItsRowSays() throws Exception {
+        for (String[] row : rows(BOUNDS)) {
+            job = newJob();
+            Class<?> entryClass = entryClasses().stream()
+                    .filter(each -> each.getSimpleName().equals(row[0]))
+                    .findFirst()
+                    .orElseThrow();
+            Entry entry = entryClass == QueuedTaskEntry.class ? subtask(job, 0, 9) : sample(entryClass, job);
+            if (entry instanceof TimingEntry timings) {
+                timings.worker = workerOf(Role.LENDER);
+            } else if (entry instanceof ChunkHolderEntry holder) {
+                holder.member = "lender";
+                holder.content = "content";
+            }
+            long longestMillis = 1_000 * Long.parseLong(row[3]);
+            boolean isShortened = row[1].equals("share");
+
+            assertThat(write(entry, isShortened ? Long.MAX_VALUE : longestMillis))
+                    .as(row[0])
+                    .isTrue();
+            assertThat(longestLeaseMillis(entryClass)).as(row[0]).isBetween(longestMillis - 20_000, longestMillis);
+            assertThat(write(entry, longestMillis + 1)).as(row[0]).isEqualTo(isShortened);
+        }
+    }
+
+    /** Returns the longest remaining lease of the entries of a class that the lender has written. */
+    private long longestLeaseMillis(Class<?> entryClass) throws Exception {
+        var all = new Question.Browse(new Filter(entryClass.getName(), List.of()), 0, true, 1);
+        var page = (Answer.Page) ((Reply.Told) admin.ask(n -> new Request.Ask(n, all))).answer();
+        var figures =
+                (Answer.Figures) ((Reply.Told) admin.ask(n -> new Request.Ask(n, new Question.Figures()))).answer();
+        return page.rows().get(0).expiresMillis() - figures.nowMillis();
+    }
+
+    @Test
+    void entriesOfALender_beyondItsShare_areRefusedWhileOthersStillWrite() throws Exception {
+        RawSession task = scope(lender, Role.LENDER, submitAndLease(lender, task(job, 0)));
+        Member member = member("lender", Role.LENDER).member();
+        long share = AccessRules.DEFAULT.limitFor(ResourceLimit.BYTES, member, "any");
+        OutputEntry output = OutputEntry.template(job, 0);
+        output.text = "x".repeat(1 << 20);
+        long written = 0;
+
+        while (written <= share && lender.write(output) instanceof Reply.Written) {
+            written += output.text.length();
+        }
+
+        assertThat(written)
+                .isBetween(share - (2 << 20), share)
+                .isLessThanOrEqualTo(Runtime.getRuntime().maxMemory() / 8);
+        assertThat(AccessRules.DEFAULT.limitFor(ResourceLimit.ENTRIES, member, "any"))
+                .isEqualTo(share / 256);
+        SharedEntry value = SharedEntry.template(job, "large");
+        value.value = output.text + output.text;
+        assertRefused(task.write(value), Refusal.LIMIT);
+        assertAccepted(ada.write(output));
+    }
+
+    @Test
+    void leaseOfASubtask_afterItsJobHasEnded_letsALenderStoreNothingMore() throws Exception {
+        long id = ada.put(subtask(job, 0, 9));
+        long spec = ada.put(spec(job));
+        RawSession task = scope(lender, Role.LENDER, lender.lease(subtask(job, 0, 9)));
+        assertAccepted(lender.renew(id));
+        assertAccepted(task.write(tile(job)));
+        NewEntry another = task.newEntry(subtask(job, 0, 11), LONG);
+NewEntry tile = task.newEntry(tile(job), LONG);
+
+ada.cancel(spec);
+
+        assertRefused(lender.renew(id), Refusal.UNKNOWN_LEASE);
+        assertRefused(task.ask(n -> new Request.Write(n, 0, another)), Refusal.OUT_OF_SCOPE);
+assertRefused(task.ask(n -> new Request.Write(n, 0, tile)), Refusal.OUT_OF_SCOPE);
     }
 
     @Test
@@ -354,7 +498,12 @@ class LenderRightsTest extends JobScenario {
     }
 
     private void requestsForChunks() throws Exception {
+        RawSession worker = lender;
         lender = connect(Role.LENDER, ClientPreface.FOR_CHUNKS);
+        assertRefused(lender.ask(n -> new PieceRequest.Put(n, HASH, BYTES)), Refusal.UNREACHABLE);
+        assertRefused(lender.ask(n -> new PieceRequest.Find(n, List.of(HASH))), Refusal.UNREACHABLE);
+        submitAndLease(worker, task(job, 1));
+        denied(new UploadClaim(UUID.fromString(workerOf(Role.LENDER)), List.of(HASH))::toRequest);
         accepted(n -> new PieceRequest.Put(n, HASH, BYTES));
         accepted(n -> new PieceRequest.Find(n, List.of(HASH)));
         denied(n -> new PieceRequest.Drop(n, List.of(HASH, HASH)));

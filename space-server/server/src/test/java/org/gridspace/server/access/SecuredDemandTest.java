@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests who can influence the demand of a secured space, and that a fleet of workers can meet it. */
 class SecuredDemandTest extends JobScenario {
-    private static JobSpecEntry spec(UUID job) {
+    private static JobSpecEntry claimedSpec(UUID job) {
         var spec = new JobSpecEntry();
         spec.job = job;
         spec.owner = "secret";
@@ -36,11 +36,11 @@ class SecuredDemandTest extends JobScenario {
     void owner_ofAWant_isTheOneWhoSignedTheJob() throws Exception {
         var latest = new AtomicReference<>(SpaceDemand.NONE);
         keyed.server().watchDemand(new DemandMonitor.Subscriber(keyed.grid().admin(), Runnable::run, latest::set));
-        JobSpecEntry signed = spec(job);
+        JobSpecEntry signed = claimedSpec(job);
         signed.attestation = Owner.attest(member("ada", Role.USER), signed.statement());
 
         ada.put(signed);
-        ada.put(spec(newJob()));
+        ada.put(claimedSpec(newJob()));
 
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(latest.get().wants())
@@ -51,7 +51,8 @@ class SecuredDemandTest extends JobScenario {
     @Test
     void lender_canNeitherWriteNorRemoveTheEntriesFromWhichDemandIsDerived() throws Exception {
         RawSession lender = open(Role.LENDER);
-        for (var entry : List.of(spec(job), task(job, 0), StatusEntry.template(job), ThanksEntry.template("ada"))) {
+        for (var entry :
+                List.of(claimedSpec(job), task(job, 0), StatusEntry.template(job), ThanksEntry.template("ada"))) {
             long id = ada.put(entry);
 
             assertDenied(lender.write(entry));

@@ -1,0 +1,62 @@
+package org.gridspace.wire;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.gridspace.vocabulary.ChunkHash;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A master's request to take over the references that a lender added to chunks when it uploaded a result. The master
+ * may then drop these references, and no others: a lender could name anybody's data as its result.
+ *
+ * <p>A claim is sent as a {@link PieceRequest.Find} whose first name is a mark that holds the worker's ID. The reply
+ * lists the names that were not taken over. A host of the previous release treats the request as a lookup, and so lists
+ * the mark among them. Immutable.
+ *
+ * @param worker the ID of the worker that has returned the result
+ */
+public record UploadClaim(UUID worker, List<ChunkHash> names) {
+    /** The first half of a mark, which no hash begins with in practice: "GridspaceClaim" and two zeros. */
+    private static final long MARK_HIGH = 0x4772696473706163L;
+
+    private static final long MARK_LOW = 0x65436c61696d0000L;
+
+    /** Copies the list. */
+    public UploadClaim {
+        names = List.copyOf(names);
+    }
+
+    /** Returns the claim that a request carries, or null if it carries none. */
+    public static @Nullable UploadClaim in(PieceRequest request) {
+        List<ChunkHash> all = request instanceof PieceRequest.Find find ? find.names() : List.of();
+        return all.isEmpty() || all.get(0).a() != MARK_HIGH || all.get(0).b() != MARK_LOW
+                ? null
+                : new UploadClaim(new UUID(all.get(0).c(), all.get(0).d()), all.subList(1, all.size()));
+    }
+
+    /** Returns the request that carries this claim. */
+    public PieceRequest.Find toRequest(long sequence) {
+        List<ChunkHash> all = new ArrayList<>(List.of(mark()));
+        all.addAll(names);
+        return new PieceRequest.Find(sequence, all);
+    }
+
+    /** Returns whether a reply comes from a host that knows claims. Any other host has added a reference to each name. */
+    public boolean isUnderstoodIn(Reply reply) {
+        return reply instanceof Reply.PiecesMissing rest && !rest.names().contains(mark());
+    }
+
+    /** Returns the names whose references were taken over, according to a reply. */
+    public List<ChunkHash> takenOverIn(Reply reply) {
+        return isUnderstoodIn(reply)
+                ? names.stream()
+                        .filter(name -> !((Reply.PiecesMissing) reply).names().contains(name))
+                        .toList()
+                : List.of();
+    }
+
+    private ChunkHash mark() {
+        return new ChunkHash(MARK_HIGH, MARK_LOW, worker.getMostSignificantBits(), worker.getLeastSignificantBits());
+    }
+}
