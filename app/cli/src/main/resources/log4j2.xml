@@ -2,9 +2,13 @@
 <!-- All logging goes to standard error; standard output is reserved for READY lines and results. -->
 <!-- At the status ERROR, Log4j prints a stack trace if the host name does not resolve, although nothing uses the name. -->
 <Configuration status="FATAL" shutdownHook="disable">
+  <Properties>
+    <!-- A message may contain text from other members, whose control characters must not reach a terminal. -->
+    <Property name="text">%replace{%m%notEmpty{: %throwable{short.message}}}{[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]}{?}</Property>
+  </Properties>
   <Appenders>
     <Console name="stderr" target="SYSTEM_ERR">
-      <PatternLayout pattern="%d{HH:mm:ss.SSS} %-5p %c{1}: %m%notEmpty{: %throwable{short.message}}%n"/>
+      <PatternLayout pattern="%d{HH:mm:ss.SSS} %-5p %c{1}: ${text}%n"/>
     </Console>
   </Appenders>
   <Loggers>

@@ -29,10 +29,7 @@ final class MemberSession extends ByteToMessageDecoder {
     /** Slightly more than the deserialization filter allows for the arguments of a call. */
     private static final int MAX_CALL_BYTES = 5 << 20;
 
-    /** Enough for the parameters of a topic, and for the description of a lender's worker. */
-    private static final int MAX_SMALL_BYTES = 128 << 10;
-
-    /** The cost of a request that may read all members, compared with any other request. */
+    /** The cost of a request that may read all members or verifies signatures, compared with any other request. */
     private static final int SEARCH_TOKENS = 10;
 
     private static final byte[] EMPTY = new byte[0];
@@ -71,7 +68,8 @@ final class MemberSession extends ByteToMessageDecoder {
             return;
         }
         Type type = Type.of(in.getByte(in.readerIndex() + Integer.BYTES));
-        int limit = type == Type.CALL && !connection.isLender() ? MAX_CALL_BYTES : MAX_SMALL_BYTES;
+        boolean mayBeLarge = (type == Type.CALL || type == Type.REVOCATIONS) && !connection.isLender();
+        int limit = mayBeLarge ? MAX_CALL_BYTES : TrackerFrame.MAX_SMALL_BYTES;
         int length = TrackerFrame.checkLength(in.getInt(in.readerIndex()), limit);
         if (in.readableBytes() >= TrackerFrame.HEADER_BYTES + length) {
             var frame = new TrackerFrame(type, in.skipBytes(Integer.BYTES + 1).readInt(), new byte[length]);
@@ -110,7 +108,8 @@ final class MemberSession extends ByteToMessageDecoder {
         RevocationList list = port.keys == null ? null : port.keys.revoked();
         var body = new FrameBody.Writer()
                 .number(port.connections.count())
-                .text(list != null && list.number() > knownRevocations ? list.text() : "");
+                .text(list != null && list.number() > knownRevocations ? list.text() : "")
+                .number(list == null ? 0 : list.number());
         connection.send(new TrackerFrame(Type.PONG, 0, body.bytes()).bytes());
     }
 
@@ -122,12 +121,16 @@ final class MemberSession extends ByteToMessageDecoder {
             isBusy = true;
             beginWhenAllowed(frame);
         }
-        connection.channel.config().setAutoRead(connection.channel.isWritable() && waitingBytes < MAX_SMALL_BYTES);
+        connection
+                .channel
+                .config()
+                .setAutoRead(connection.channel.isWritable() && waitingBytes < TrackerFrame.MAX_SMALL_BYTES);
     }
 
     private void beginWhenAllowed(TrackerFrame frame) {
-        boolean isSearch = frame.type() == Type.QUERY || frame.type() == Type.SUBSCRIBE;
-        long waitNanos = connection.charge(isSearch ? SEARCH_TOKENS : 1, System.nanoTime());
+        boolean isCostly =
+                frame.type() == Type.QUERY || frame.type() == Type.SUBSCRIBE || frame.type() == Type.REVOCATIONS;
+        long waitNanos = connection.charge(isCostly ? SEARCH_TOKENS : 1, System.nanoTime());
         if (waitNanos == 0) {
             begin(frame);
         } else if (connection.channel.isActive()) {
@@ -139,6 +142,13 @@ final class MemberSession extends ByteToMessageDecoder {
         if (frame.type() == Type.CALL) {
             InetAddress caller = connection.address();
             replyWith(frame.id(), () -> port.services().calls().call(frame.body(), caller));
+        } else if (frame.type() == Type.REVOCATIONS) {
+            replyWith(frame.id(), () -> {
+                if (port.keys != null) {
+                    port.keys.updateRevocationList(new FrameBody.Reader(frame.body()).text());
+                }
+                return EMPTY;
+            });
         } else {
             topics.afterKnownChanges(() -> {
                 if (connection.channel.isActive()) {
@@ -162,7 +172,7 @@ final class MemberSession extends ByteToMessageDecoder {
                 case SUBSCRIBE -> subscriptions.start(id, topics.named(body.text()), parameters(body));
                 case UPDATE -> subscriptions.update(id, parameters(body));
                 case UNSUBSCRIBE -> subscriptions.end(id);
-                case PING, CALL, PONG, REPLY, FAILURE, CHANGES ->
+                case PING, CALL, PONG, REPLY, FAILURE, CHANGES, REVOCATIONS ->
                     throw new ProtocolException("unexpected " + frame.type());
             }
             finish(new TrackerFrame(Type.REPLY, id, EMPTY).bytes());

@@ -166,6 +166,7 @@ final class TrackerPort implements AutoCloseable {
     private void maintain(MemberCredentials credentials, List<Member> present) {
         credentials.refresh();
         if (desk != null) {
+            desk.storeRevocations();
             desk.renewOwnCertificateIfDue();
             present.forEach(desk::recordContact);
         }

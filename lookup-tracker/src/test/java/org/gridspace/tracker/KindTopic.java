@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import org.gridspace.discovery.FoundMember;
+import org.gridspace.keys.CertificateService;
 import org.gridspace.keys.Member;
 
 /** A topic for tests, which selects the members of the kind that its parameter names. */
@@ -33,7 +34,14 @@ final class KindTopic implements Topic {
     /** Starts a tracker that also has the given topics. */
     static TrackerServer tracker(TrackerConfig config, ConnectionLimits limits, Map<String, Topic> more)
             throws IOException {
-        return TrackerServer.start(config, null, limits, view -> {
+        return tracker(config, null, limits, more);
+    }
+
+    /** Starts a tracker that may have the certificate authority. */
+    static TrackerServer tracker(
+            TrackerConfig config, CertificateService authority, ConnectionLimits limits, Map<String, Topic> more)
+            throws IOException {
+        return TrackerServer.start(config, authority, limits, view -> {
             Map<String, Topic> topics = new HashMap<>(Topics.of(view));
             topics.put(NAME, new KindTopic(view));
             topics.putAll(more);

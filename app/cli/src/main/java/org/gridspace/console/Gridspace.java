@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.gridspace.console.command.AccessCommand;
 import org.gridspace.console.command.BackupCommand;
 import org.gridspace.console.command.BaseCommand;
@@ -46,6 +47,7 @@ import org.gridspace.console.command.WriteCommand;
 import org.gridspace.console.node.NodeAdminChannel;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.FailureReport;
+import org.gridspace.failure.DeathCertificate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -234,7 +236,7 @@ public final class Gridspace implements Runnable {
 
     private static void printFailure(CommandLine command, FailureReport failure) {
         String name = command.getCommandSpec().qualifiedName() + ": ";
-        command.getErr().println(name + failure.line());
-        failure.more().forEach(line -> command.getErr().println(name + line));
+        Stream.concat(Stream.of(failure.line()), failure.more().stream())
+                .forEach(line -> command.getErr().println(name + DeathCertificate.cleanedLines(line, line.length())));
     }
 }

@@ -117,6 +117,11 @@ public final class FrameBody {
             return in;
         }
 
+        /** Returns whether anything is left to read. */
+        public boolean hasMore() {
+            return in.hasRemaining();
+        }
+
         /** Reads a number. */
         public long number() throws ProtocolException {
             return require(Long.BYTES).getLong();

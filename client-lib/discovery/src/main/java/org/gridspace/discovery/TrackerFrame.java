@@ -24,6 +24,9 @@ public record TrackerFrame(Type type, int id, byte[] body) {
     /** The size of the largest body that a tracker sends. */
     public static final int MAX_REPLY_BYTES = 64 << 20;
 
+    /** The size of the largest body that a lender may send. It is enough for the description of a worker. */
+    public static final int MAX_SMALL_BYTES = 128 << 10;
+
     /** The size of the length of the body, the type and the ID, which precede the body. */
     public static final int HEADER_BYTES = Integer.BYTES + 1 + Integer.BYTES;
 
@@ -44,14 +47,16 @@ public record TrackerFrame(Type type, int id, byte[] body) {
         UPDATE,
         /** From a member: the end of a subscription. */
         UNSUBSCRIBE,
-        /** From a tracker: the number of its connections, and its revocation list if that is newer. */
+        /** From a tracker: the number of its connections, its revocation list if that is newer, and its version. */
         PONG,
         /** From a tracker: the result of a request. */
         REPLY,
         /** From a tracker: the reason why a request has failed. */
         FAILURE,
         /** From a tracker: the removed IDs and the new records of a subscription. */
-        CHANGES;
+        CHANGES,
+        /** From a member: a revocation list with names that the tracker may lack. */
+        REVOCATIONS;
 
         private static final Type[] ALL = values();
 

@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.TrackerFrame.Type;
 import org.gridspace.jeri.SilenceLimit;
-import org.gridspace.keys.AuthResponse;
 import org.gridspace.keys.MemberCredentials;
+import org.gridspace.keys.RevocationList;
 import org.gridspace.keys.Sockets;
 import org.gridspace.keys.WatchedSocket;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +43,7 @@ final class TrackerSession implements AutoCloseable {
     private final Map<Integer, BlockingQueue<TrackerFrame>> requests = new ConcurrentHashMap<>();
     private final Map<Integer, Receiver> subscriptions = new ConcurrentHashMap<>();
     private volatile long connections;
+    private RevocationList offered = RevocationList.EMPTY; // confined to the reading thread
 
     /** Receives the records of one subscription on the reading thread. It must not block. */
     interface Receiver {
@@ -94,13 +95,28 @@ final class TrackerSession implements AutoCloseable {
         } else if (frame.type() == Type.PONG) {
             connections = body.number();
             if (keys != null) {
-                keys.updateRevocationList(new AuthResponse(AuthResponse.Kind.WELCOME, "", body.text()));
+                keys.updateRevocationList(body.text());
+                if (body.hasMore()) { // a tracker of the previous release accepts no list
+                    offerRevocations(keys, body.number());
+                }
             }
         } else if (receiver != null && frame.type() == Type.CHANGES) {
             receiver.changed(body.ids(), body.members());
         } else if (receiver != null && frame.type() == Type.FAILURE) {
             subscriptions.remove(frame.id());
             receiver.refused(body.text());
+        }
+    }
+
+    /** Sends this member's revocation list once if the tracker may lack some of it, as after a restore from a backup. */
+    private void offerRevocations(MemberCredentials own, long versionOfTracker) {
+        RevocationList list = own.revoked();
+        if (!list.equals(offered) && (list.number() > versionOfTracker || !list.isUnified())) {
+            offered = list;
+            byte[] body = new FrameBody.Writer().text(list.text()).bytes();
+            if (body.length <= TrackerFrame.MAX_SMALL_BYTES || !own.member().isLender()) {
+                send(Type.REVOCATIONS, nextId(), body);
+            }
         }
     }
 

@@ -28,7 +28,7 @@ record JobContext(
 
     /** Prints a line for the user, after the name of the job. */
     void print(String line) {
-        statusLine.print(
-                "[" + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE) + "] " + line + System.lineSeparator());
+        statusLine.print("[" + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE) + "] "
+                + DeathCertificate.cleanedLines(line, line.length()) + System.lineSeparator());
     }
 }

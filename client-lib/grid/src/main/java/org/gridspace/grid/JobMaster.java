@@ -18,6 +18,7 @@ import org.gridspace.client.SpaceClients;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.SharedValues;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.dispatch.JobDispatcher;
@@ -72,17 +73,17 @@ final class JobMaster {
     private final JobProgress progress;
     private final Map<List<Class<?>>, MapBatchSizer> batchSizers = new ConcurrentHashMap<>();
 
-    JobMaster(GridContext session, String name, JobOptions wanted) {
+    JobMaster(GridContext session, String exactName, JobOptions wanted) {
         SpaceClient client = session.client();
         this.session = session;
         this.job = newJobId(client.credentials());
-        this.name = name;
+        this.name = DeathCertificate.cleaned(exactName, exactName.length()); // for messages
         this.options = session.workerMonitor() == null ? withoutNeeds(wanted) : wanted;
         this.trusted = new TrustedWorkers(session, job, options.trust());
         this.lifecycle = new JobLifecycle(name, window(session), this::cleanUp);
         this.outage = new SpaceOutage(client, this::onOutage);
-        this.context =
-                new JobContext(job, name, options, session, trusted, lifecycle, outage, StatusLine.onStandardError());
+        this.context = new JobContext(
+                job, exactName, options, session, trusted, lifecycle, outage, StatusLine.onStandardError());
         this.connection = new CurrentConnection(new JobConnection(context, client, new ConnectionEvents()));
         this.monitor = new SpaceMonitor(context, connection::get);
         this.state = new SpaceStateUse(context, client);

@@ -44,7 +44,7 @@ final class NamedHeapRegistry {
     @Nullable
     TaskDataKey ownerKey() {
         MemberCredentials credentials = identity.credentials();
-        long version = credentials == null ? 0 : credentials.revoked().number();
+        long version = credentials == null ? 0 : credentials.revoked().names().size(); // only grows
         DerivedKey known = derived;
         if (known == null || known.revocationVersion != version) {
             byte[] key = JobKey.namedObjectsKey(credentials, secret);

@@ -101,7 +101,7 @@ final class ResultReader {
         Optional<ResultEntry.Kind> kind = ResultEntry.Kind.of(result.kind);
         if (kind.isEmpty()) {
             future.fail(new TaskFailed(
-                    "the worker returned a kind of result that this version does not support: " + result.kind));
+                    "the worker returned a kind of result that this version does not support: " + text(result.kind)));
             return;
         }
         switch (kind.get()) {
@@ -244,7 +244,10 @@ final class ResultReader {
         if (result.value != null) {
             try {
                 if (read(result.value, isTrusted, future) instanceof Throwable thrown) {
-                    return thrown;
+                    if (isTrusted || !(RemoteTrace.unlessHarmless(thrown) instanceof RemoteTrace)) {
+                        return thrown;
+                    }
+                    why = " (the exception itself is not safe to print, and its worker is not trusted)";
                 }
             } catch (UnreadableResultException e) {
                 why = " (the exception itself " + e.getMessage() + ")";

@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.TaskFailed;
 
 /**
@@ -8,9 +9,10 @@ import org.gridspace.failure.TaskFailed;
  */
 class UnreadableResultException extends Exception {
     private static final long serialVersionUID = 1L;
+    private static final int MAX_MESSAGE = 16_384;
 
     UnreadableResultException(String why, Throwable cause) {
-        super(why, cause);
+        super(DeathCertificate.cleanedLines(why, MAX_MESSAGE), RemoteTrace.unlessHarmless(cause));
     }
 
     /** Returns the exception with which the task's future fails. */

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.vocabulary.Timeout;
@@ -126,7 +127,8 @@ final class WorkerAvailabilityMonitor {
             boolean isConclusive = !workers.isEmpty() || !areWorkersLocal && age > workerWaitNanos && !met;
             Optional<String> now = isConclusive ? needed.warningIfUnmet(job, workers) : lastWarning;
             if (!now.equals(lastWarning)) {
-                now.ifPresent(what -> LOG.log(System.Logger.Level.WARNING, what));
+                now.ifPresent(
+                        what -> LOG.log(System.Logger.Level.WARNING, DeathCertificate.cleaned(what, what.length())));
             }
             met |= isConclusive && now.isEmpty();
             lastWarning = now;

@@ -2,6 +2,7 @@ package org.gridspace.grid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.awt.Color;
 import java.io.ByteArrayOutputStream;
@@ -104,6 +105,44 @@ class ResultReaderTest {
         } catch (ExecutionException e) {
             return e.getCause();
         }
+    }
+
+    @Test
+    void complete_escapeCharactersAnywhereInAnUntrustedFailure_areNotPrinted() throws Exception {
+        String escape = "\u001b[2J";
+        var inFrame = new IllegalStateException("plain");
+        inFrame.setStackTrace(new StackTraceElement[] {new StackTraceElement("A", escape, "A.java", 1)});
+        var inSuppressed = new IllegalStateException("plain");
+        inSuppressed.addSuppressed(new OwnException("\u009b2J", null));
+        ResultEntry unknownKind = returned(1);
+        unknownKind.kind = escape;
+        List<ResultEntry> results = List.of(
+                thrown(new IllegalStateException(escape)),
+                thrown(new OwnException("plain", new IOException(escape))),
+                thrown(new IllegalStateException("failed\rsucceeded \u202e")),
+                thrown(inFrame),
+                thrown(inSuppressed),
+                unknownKind);
+
+        for (ResultEntry result : results) {
+            var each = new TaskFuture<Object>(() -> "local", Runnable::run);
+            reader.complete(each, result, false);
+            var printed = new StringWriter();
+            catchThrowable(each::get).printStackTrace(new PrintWriter(printed));
+
+            assertThat(printed.toString())
+                    .contains("TaskFailed")
+                    .doesNotContain("\u001b", "\u009b", "\u202e", "\rsucceeded");
+        }
+    }
+
+    @Test
+    void complete_untrustedExceptionWithLinesAndEmoji_isDeliveredAsItIs() throws Exception {
+        String message = "one\r\n\ttwo \uD83D\uDC69\u200D\uD83D\uDCBB";
+
+        assertThat(causeAfter(thrown(new IllegalStateException(message))))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessage(message);
     }
 
     /** A program must be able to catch the exceptions that the library throws in its tasks. */

@@ -30,6 +30,9 @@ public interface CertificateService {
     /** Renews the member certificate of the CA's own machine if renewal is due. */
     void renewOwnCertificateIfDue();
 
+    /** Stores the revocations that members have reported, which a CA lacks after it was restored from a backup. */
+    void storeRevocations();
+
     /** Records that a member has contacted the tracker. */
     void recordContact(Member member);
 }

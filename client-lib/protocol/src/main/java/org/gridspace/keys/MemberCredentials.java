@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
@@ -105,16 +106,17 @@ public final class MemberCredentials {
         String stamp = folder.stamp(CredentialsDirectory.REVOKED);
         if (!stamp.equals(revokedStamp) && !stamp.isEmpty()) {
             revokedStamp = stamp;
-            adopt(folder.read(
-                    CredentialsDirectory.REVOKED, text -> RevocationList.read(text, authority.getPublicKey())));
+            folder.read(CredentialsDirectory.REVOKED, this::adopt);
         }
     }
 
-    private synchronized boolean adopt(RevocationList list) {
-        if (list.number() <= revoked.number()) {
+    private synchronized boolean adopt(String text) throws GeneralSecurityException {
+        PublicKey signer = authority.getPublicKey();
+        RevocationList merged = revoked.mergedWith(RevocationList.read(text, signer), signer);
+        if (merged.equals(revoked)) {
             return false;
         }
-        revoked = list;
+        revoked = merged;
         listeners.forEach(Runnable::run);
         return true;
     }
@@ -132,16 +134,20 @@ public final class MemberCredentials {
         }
     }
 
-    /** Adopts the revocation list in a server's response if it is correctly signed and newer than the current list. */
-    public synchronized void updateRevocationList(AuthResponse authResponse) {
+    /** Adopts the revocation list in a server's response, if there is one. */
+    public void updateRevocationList(AuthResponse authResponse) {
+        updateRevocationList(authResponse.revoked());
+    }
+
+    /** Adds the names of a revocation list if it is correctly signed. Does nothing if the text is empty. */
+    public synchronized void updateRevocationList(String text) {
         try {
-            if (!authResponse.revoked().isEmpty()
-                    && adopt(RevocationList.read(authResponse.revoked(), authority.getPublicKey()))) {
+            if (!text.isEmpty() && adopt(text)) {
                 refresh();
-                if (revoked.text().equals(authResponse.revoked())
-                        && !folder.has(CredentialsDirectory.CA_DIRECTORY)
+                // An authority stores its list itself, under its lock.
+                if (!folder.has(CredentialsDirectory.CA_DIRECTORY)
                         && !PrivateFiles.isSharedByAnotherUser(folder.path())) {
-                    folder.write(CredentialsDirectory.REVOKED, authResponse.revoked());
+                    folder.write(CredentialsDirectory.REVOKED, revoked.text());
                 }
             }
         } catch (GeneralSecurityException | IOException e) {

@@ -59,6 +59,7 @@ public final class CertificateAuthority implements CertificateService {
     private final CredentialsDirectory folder;
     private final KeyPair key;
     private final Map<String, Instant> seen = new ConcurrentHashMap<>();
+    private volatile RevocationList stored = RevocationList.EMPTY;
 
     @FunctionalInterface
     private interface Change<T> {
@@ -164,19 +165,24 @@ public final class CertificateAuthority implements CertificateService {
      * @throws NotAdmitted if the member is the one that holds the CA
      */
     public boolean revoke(String name) throws IOException {
+        return revoke(name, false);
+    }
+
+    /** Revokes a member like {@link #revoke(String)}, optionally even if there is no record of it. */
+    public boolean revoke(String name, boolean mayBeUnknown) throws IOException {
         return change(() -> {
             if (name.equals(own.member().name())) {
                 throw new NotAdmitted(name + " holds the certificate authority of the grid and cannot be revoked");
             }
-            Optional<MemberRecord> known = listing(name);
-            if (known.isEmpty()) {
+            String owner = listing(name).map(known -> known.member().owner()).orElse(null);
+            if (own.revoked().names().contains(name)) {
+                return true;
+            } else if (owner == null && !mayBeUnknown) {
                 return false;
             }
-            RevocationList before = own.revoked();
             folder.write(
                     CredentialsDirectory.REVOKED,
-                    before.with(name, known.get().member().owner(), key.getPrivate(), own.now())
-                            .text());
+                    own.revoked().with(name, owner, key.getPrivate(), own.now()).text());
             own.refresh();
             return true;
         });
@@ -299,6 +305,29 @@ public final class CertificateAuthority implements CertificateService {
             }
         } catch (IOException e) {
             LOG.log(Level.ERROR, "cannot renew the certificate of this machine: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void storeRevocations() {
+        if (own.revoked().equals(stored)) {
+            return;
+        }
+        try {
+            stored = change(() -> {
+                RevocationList all = own.revoked().unified(key.getPrivate(), own.now());
+                String file = CredentialsDirectory.REVOKED;
+                if (!folder.has(file) || !folder.read(file, all.text()::equals)) {
+                    LOG.log(
+                            Level.WARNING,
+                            "members have reported revocations that this machine lacked; they apply again");
+                    folder.write(file, all.text());
+                    own.refresh();
+                }
+                return all;
+            });
+        } catch (IOException e) {
+            LOG.log(Level.ERROR, "cannot store the revocation list: " + e.getMessage());
         }
     }
 

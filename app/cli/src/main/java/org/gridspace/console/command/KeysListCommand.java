@@ -3,11 +3,14 @@ package org.gridspace.console.command;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
+import org.gridspace.keys.RevocationList;
 import org.gridspace.tracker.authority.CertificateAuthority;
 import org.gridspace.tracker.authority.MemberRecord;
 import picocli.CommandLine.Command;
@@ -42,6 +45,11 @@ public final class KeysListCommand extends BaseCommand {
                     each.until().toString(),
                     seen));
         }
+        RevocationList revoked = authority.own().revoked();
+        Set<String> unlisted = new TreeSet<>(revoked.names());
+        lines.forEach(line -> unlisted.remove(line.name));
+        unlisted.forEach(
+                name -> lines.add(new MemberRow(name, "", revoked.owners().getOrDefault(name, ""), "revoked", "", "")));
         if (output.json()) {
             Json.print(out(), Json.object("members", lines));
         } else {
