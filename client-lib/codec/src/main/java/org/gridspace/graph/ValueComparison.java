@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tests whether two objects that different processes have sent are the same value. It compares all of their
- * {@linkplain ValueContent contents}, and ignores which parts are shared. The objects may be hostile, so the time grows
- * only with their size, whatever their depth and cycles. Single-use and confined to one thread.
+ * {@linkplain ValueContent contents}, and ignores which parts are shared. The objects may be hostile, so the time of
+ * {@link #areSame} grows only with their size, whatever their depth and cycles. Single-use and confined to one thread.
  */
 public final class ValueComparison {
     /** The number of references that are followed to find corresponding elements of two hash tables. */
@@ -45,6 +45,7 @@ public final class ValueComparison {
      * Compares an object from a trusted writer with one from an untrusted writer. Only the first has passed the
      * deserialization methods of libraries, so the fields of such parts may differ. They are the same if {@code equals}
      * says so, or if their serialization methods write the same. A match therefore vouches only for the first object.
+     * Those methods may fail or never return, as may any method of an object that a program accepts.
      */
     public static boolean confirms(@Nullable Object trusted, @Nullable Object untrusted) {
         return areSame(trusted, untrusted) || new ValueComparison(true).compare(trusted, untrusted);
@@ -58,7 +59,7 @@ public final class ValueComparison {
                 isSame = haveSameContent(pending.pop(), pending.pop());
             }
             return isSame;
-        } catch (IOException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+        } catch (IOException | RuntimeException | VirtualMachineError | LinkageError | AssertionError e) {
             return false;
         }
     }

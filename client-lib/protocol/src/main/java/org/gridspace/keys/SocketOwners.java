@@ -50,6 +50,8 @@ public final class SocketOwners {
                 if (new File(table).canRead()) {
                     return true;
                 }
+            } catch (SecurityException e) {
+                return false;
             }
         }
         return false;
@@ -92,8 +94,8 @@ public final class SocketOwners {
                         return Optional.of(user);
                     }
                 }
-            } catch (IOException e) {
-                continue; // not Linux, or no IPv6
+            } catch (IOException | SecurityException e) {
+                continue; // not Linux, no IPv6, or a program with a security manager
             }
         }
         return Optional.empty();

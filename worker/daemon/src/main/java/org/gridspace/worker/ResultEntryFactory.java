@@ -68,7 +68,6 @@ record ResultEntryFactory(QueuedTaskEntry task, String worker) {
     /**
      * Fills in the entry for which a subtask's parent waits.
      *
-     *
      * @param key null in an untrusted worker
      */
     static Entry ofSubtask(SubtaskResultEntry own, long subtask, TaskResultEntry result, @Nullable JobKey key) {

@@ -1,6 +1,7 @@
 package org.gridspace.grid.dispatch;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import org.gridspace.graph.ValueComparison;
@@ -14,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param failure the exception, or null if the task did not fail
  * @param isRefused whether the result was refused because it contains something that an untrusted worker may not return
  * @param isTrusted whether the result provably comes from a trusted worker
- *
  */
 public record ResultVote(
         ResultEntry result,
@@ -49,7 +49,12 @@ public record ResultVote(
                     && Objects.equals(result.className, other.result.className);
         } else if (same != null) {
             return same.test(value, other.value);
-        } else if (isTrusted == other.isTrusted) {
+        } else if (isTrusted == other.isTrusted
+                && result.value != null
+                && Arrays.equals(result.value, other.result.value)
+                && Objects.equals(result.kind, other.result.kind)) {
+            return true; // even if reading them has given each a field of its own, such as a lock
+        } else if (!isTrusted && !other.isTrusted) {
             return ValueComparison.areSame(value, other.value);
         }
         return isTrusted ? ValueComparison.confirms(value, other.value) : ValueComparison.confirms(other.value, value);

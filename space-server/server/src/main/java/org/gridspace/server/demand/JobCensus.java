@@ -16,7 +16,6 @@ record JobCensus(List<Job> jobs, int otherTasks, boolean hasOtherJobs, List<Row>
     /**
      * The entries of one job.
      *
-     *
      * @param status null while the job is too young to have one
      * @param queued a sample of the tasks that no worker has leased
      * @param leased a sample of the other tasks

@@ -224,13 +224,13 @@ public final class SessionConnection {
         return refusal != null;
     }
 
-    /** Handles a request that matters only for inspection and therefore needs no command in the log. */
     /** Every master and worker defines the class of jobs first. Without this refusal, an old master would wait forever. */
     private boolean isObsoleteUseOfJobs(EntryType type) {
         return port.newestVersion() < FeatureLevel.JOB_PROTECTION
                 && type.className().equals("org.gridspace.job.JobEntry");
     }
 
+    /** Handles a request that matters only for inspection and therefore needs no command in the log. */
     private void inspect(Request request) {
         long sequence = request.sequence();
         if (request instanceof Request.Introduce introduce) {

@@ -350,13 +350,13 @@ class LenderRightsTest extends JobScenario {
         assertAccepted(lender.renew(id));
         assertAccepted(task.write(tile(job)));
         NewEntry another = task.newEntry(subtask(job, 0, 11), LONG);
-NewEntry tile = task.newEntry(tile(job), LONG);
+        NewEntry tile = task.newEntry(tile(job), LONG);
 
-ada.cancel(spec);
+        ada.cancel(spec);
 
         assertRefused(lender.renew(id), Refusal.UNKNOWN_LEASE);
         assertRefused(task.ask(n -> new Request.Write(n, 0, another)), Refusal.OUT_OF_SCOPE);
-assertRefused(task.ask(n -> new Request.Write(n, 0, tile)), Refusal.OUT_OF_SCOPE);
+        assertRefused(task.ask(n -> new Request.Write(n, 0, tile)), Refusal.OUT_OF_SCOPE);
     }
 
     @Test

@@ -13,7 +13,6 @@ import org.gridspace.job.SandboxDemand;
  * @param writtenMillis when that entry was written, in space time; 0 if unknown
  * @param owner the owner to whom workers charge the job
  * @param fields the entry's fields
- *
  */
 record JobSpec(long writtenMillis, Owner owner, JobSpecEntry fields) {
     private static final String[] LONG_FIELDS = {"labels", "trustedOwners", "attestation"};

@@ -143,13 +143,14 @@ final class LaunchPlan {
     }
 
     /**
-     * Returns the command for one sandbox process. If processes get their own user IDs, each call uses a new one.
+     * Returns the command for one sandbox process.
      *
      * @param mark the option that identifies the process, see {@link CleanupProcess}
+     * @param user the result of {@link #nextUser}, which is used if processes get their own user IDs
      * @param scratch the temporary directory and home directory of the process
      * @param jobOptions the JVM options that the process's job has been {@linkplain JobJvmOptions granted}
      */
-    List<String> command(String mark, Path scratch, List<String> jobOptions) {
+    List<String> command(String mark, int user, Path scratch, List<String> jobOptions) {
         List<String> command = new ArrayList<>();
         int bubblewrap = namespaces.indexOf("--unshare-user") - 1;
         int shell = Math.max(bubblewrap, 0);
@@ -160,8 +161,8 @@ final class LaunchPlan {
                 command.addAll(List.of("--pdeathsig", "KILL"));
             }
             if (dropsRoot) {
-                String user = Integer.toString(nextUser());
-                command.addAll(List.of("--reuid", user, "--regid", user, "--clear-groups", "--bounding-set=-all"));
+                String id = Integer.toString(user);
+                command.addAll(List.of("--reuid", id, "--regid", id, "--clear-groups", "--bounding-set=-all"));
                 command.add("--inh-caps=-all");
             }
         }
@@ -183,8 +184,8 @@ final class LaunchPlan {
     }
 
     /** Returns an unused user ID, or the ID of {@code nobody} in a container that maps only a few IDs. */
-    private int nextUser() {
-        return SystemTools.isMapped(FIRST_USER + USERS) ? nextUser.getAndIncrement() : SHARED_USER;
+    int nextUser() {
+        return dropsRoot && SystemTools.isMapped(FIRST_USER + USERS) ? nextUser.getAndIncrement() : SHARED_USER;
     }
 
     /** Returns the maximum memory of one sandbox process, in bytes. */

@@ -94,7 +94,7 @@ final class SandboxDirectory implements AutoCloseable {
     }
 
     /**
-     * Creates the directory. Other users may read it, because sandbox processes may run as other users.
+     * Creates the directory. Other users may read it only if sandbox processes run as other users.
      *
      * @throws IOException if the directory cannot be created or already exists
      */
@@ -110,7 +110,7 @@ final class SandboxDirectory implements AutoCloseable {
         Files.createDirectory(unclaimed, Os.mode(unclaimed, "rwx------"));
         try {
             claim = ExclusiveFileLock.tryAcquire(unclaimed.resolve(LOCK)).orElseThrow();
-            Os.setMode(unclaimed, "rwxr-xr-x"); // regardless of the umask
+            Os.setMode(unclaimed, LaunchPlan.dropsRoot() ? "rwxr-xr-x" : "rwx------"); // regardless of the umask
             Os.setMode(Files.createDirectory(unclaimed.resolve(INPUTS)), "-wx--x--x");
             AtomicFiles.move(unclaimed, path);
         } catch (IOException | RuntimeException e) {

@@ -53,12 +53,13 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         resources.restoreFiles();
         BooleanSupplier seesInputs = resources.inputsOwner().watchInputs();
         long number = cleanupProcess.nextChild();
-        Path scratch = scratch(number);
+        int user = plan.nextUser();
+        Path scratch = scratch(number, user);
         Process process = resources
                 .starter()
                 .start(
                         plan.directory(),
-                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), scratch, jobOptions)));
+                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, jobOptions)));
         SandboxProcessContext own = context.at(plan.level(), scratch);
         if (isOutside(scratch)) {
             process.onExit().thenAccept(ended -> delete(scratch));
@@ -90,12 +91,20 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
      * Returns the scratch directory for the next process: either a private mount, or a directory that is deleted when
      * the process exits.
      */
-    private Path scratch(long number) throws IOException {
+    private Path scratch(long number, int user) throws IOException {
         if (plan.level().isolated() || !context.profile().scratch()) {
             return BubblewrapArgs.scratch(context.profile());
         }
-        Path scratch = Files.createDirectory(resources.folder().scratch(number));
-        return Os.setMode(scratch, "rwxrwxrwx");
+        Path scratch = resources.folder().scratch(number);
+        Files.createDirectory(scratch, Os.mode(scratch, "rwx------"));
+        if (LaunchPlan.dropsRoot()) {
+            try {
+                Files.setAttribute(scratch, "unix:uid", user);
+            } catch (IOException e) {
+                Os.setMode(scratch, "rwxrwxrwx"); // a container may forbid even root to give files away
+            }
+        }
+        return scratch;
     }
 
     private boolean isOutside(Path scratch) {
