@@ -332,6 +332,9 @@ final class JobTasks {
             }
             Throwable failure = trial.isCancelled() ? new CancellationException() : trial.failure();
             if (failure == null) {
+                if (!isTrusted && submitted.isBatch() && trial.join() instanceof Object[] items) {
+                    MapBatchResult.cleanFailuresIn(items);
+                }
                 return new ResultVote(result, trial.join(), null, false, isTrusted);
             }
             boolean isRefused =

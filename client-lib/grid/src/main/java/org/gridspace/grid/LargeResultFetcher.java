@@ -1,6 +1,7 @@
 package org.gridspace.grid;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -155,10 +156,16 @@ final class LargeResultFetcher {
 
     /** Returns whether the hosts are known to lack a part of a result. An outage is left to the reader. */
     boolean isIncomplete(BlobReference what) {
+        Pieces once = pieces.retrying(troubledNanos -> false);
         try {
-            return !pieces.retrying(troubledNanos -> false).renew(what);
-        } catch (IOException e) {
+            if (!once.renew(what)) { // which asks only one host
+                try (BlobInputStream in = once.read(what)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+            }
             return false;
+        } catch (IOException e) {
+            return e instanceof ChunkNotFoundException;
         }
     }
 

@@ -2,6 +2,7 @@ package org.gridspace.grid;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.failure.TaskFailed;
 import org.gridspace.travel.batch.PackedValues;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,10 @@ record MapBatchResult(long ranNanos, int count, List<Part> parts) {
 
     /** Reads what a worker, which may be untrusted, has returned for a slice. Returns null if it is malformed. */
     static @Nullable MapBatchResult parse(@Nullable Object result, ElementSlice slice, boolean isReduced) {
-        if (!(result instanceof Object[] items) || items.length % 2 == 0 || !(items[0] instanceof Long ranNanos)) {
+        if (!(result instanceof Object[] items)
+                || items.getClass() != Object[].class
+                || items.length % 2 == 0
+                || !(items[0] instanceof Long ranNanos)) {
             return null;
         }
         List<Part> parts = new ArrayList<>();
@@ -72,6 +76,19 @@ record MapBatchResult(long ranNanos, int count, List<Part> parts) {
             }
         }
         return failures;
+    }
+
+    /** Replaces the failures of elements that are not safe to print in what an untrusted worker has returned. */
+    static void cleanFailuresIn(@Nullable Object[] items) {
+        for (int i = 2; i < items.length && items.getClass() == Object[].class; i += 2) {
+            if (items[i] instanceof Throwable failure
+                    && items[i - 1] instanceof Integer count
+                    && count == 0
+                    && RemoteTrace.unlessHarmless(failure) instanceof RemoteTrace trace) {
+                items[i] = new TaskFailed(
+                        "the element threw " + failure.getClass().getName() + ResultReader.UNSAFE_EXCEPTION, trace);
+            }
+        }
     }
 
     private static @Nullable Part part(long index, int count, @Nullable Object content, boolean isReduced) {

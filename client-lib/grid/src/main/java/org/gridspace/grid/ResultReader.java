@@ -13,6 +13,7 @@ import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.ChunkNotFoundException;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.code.TaskOutcomeSerializer;
+import org.gridspace.common.StackTraces;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.PolicyDenied;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Deserializes result entries and completes the corresponding futures. Thread-safe. */
 final class ResultReader {
+    static final String UNSAFE_EXCEPTION =
+            " (the exception itself is not safe to print, and its worker is not trusted)";
+
     private static final int MAX_MESSAGE = 2_000;
     private static final int FILE_BUFFER_BYTES = 1 << 14;
 
@@ -244,10 +248,10 @@ final class ResultReader {
         if (result.value != null) {
             try {
                 if (read(result.value, isTrusted, future) instanceof Throwable thrown) {
-                    if (isTrusted || !(RemoteTrace.unlessHarmless(thrown) instanceof RemoteTrace)) {
+                    if (isTrusted || StackTraces.ifUnsafe(thrown) == null) {
                         return thrown;
                     }
-                    why = " (the exception itself is not safe to print, and its worker is not trusted)";
+                    why = UNSAFE_EXCEPTION;
                 }
             } catch (UnreadableResultException e) {
                 why = " (the exception itself " + e.getMessage() + ")";

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.gridspace.common.StackTraces;
 import org.gridspace.grid.MapBatchResult.Part;
 import org.gridspace.task.GridFunction;
 import org.gridspace.travel.batch.MapBatch;
@@ -19,6 +20,19 @@ class MapBatchResultTest {
     private MapBatchResult run(GridFunction<Long, ?> function, int options, long limitNanos) throws Exception {
         Object result = new MapBatch(function, null, slice.values(), options, limitNanos).call();
         return Objects.requireNonNull(MapBatchResult.parse(result, slice, false));
+    }
+
+    @Test
+    void cleanFailuresIn_exceptionWithEscapeCharacters_isReplacedAndOthersAreKept() {
+        var plain = new IllegalStateException("plain");
+        Object[] items = {0L, 0, new IllegalStateException("\u001b[2J"), 0, plain};
+
+        MapBatchResult.cleanFailuresIn(items);
+
+        assertThat(MapBatchResult.failuresIn(items))
+                .hasSize(2)
+                .endsWith(plain)
+                .allMatch(each -> StackTraces.ifUnsafe(each) == null);
     }
 
     @Test

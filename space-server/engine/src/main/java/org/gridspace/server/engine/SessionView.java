@@ -16,10 +16,12 @@ import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.session.LeasedQuery;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SharedHeap;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.wire.LeaseKind;
 import org.jspecify.annotations.Nullable;
 
@@ -146,6 +148,12 @@ public final class SessionView {
     /** Returns whether a type is defined in the space. */
     public boolean isDefined(EntryType type) {
         return state.types().find(type) != null;
+    }
+
+    /** Returns the size in bytes of a heap of shared objects, or -1 if there is no such heap. */
+    public long sizeOf(HeapId id) {
+        SharedHeap heap = state.heaps().get(id);
+        return heap == null ? -1 : heap.nodes().weight();
     }
 
     /** Returns the number of visible entries of exactly the given type. */

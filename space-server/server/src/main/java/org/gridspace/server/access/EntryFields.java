@@ -94,6 +94,25 @@ record EntryFields(ClassifiedType type, byte[] packed) {
         return has(field, ByteBuffer.wrap(FieldValueTextConverter.parse(String.class.getName(), text)));
     }
 
+    /** Returns the packed fields with a text in one of them, if the class has that field. */
+    byte[] withText(String field, String text) {
+        Integer index = type.fieldIndexes().get(field);
+        if (index == null) {
+            return packed;
+        }
+        int from = 0;
+        for (int i = 0; i < index; i++) {
+            from = PackedFields.next(packed, from);
+        }
+        int to = PackedFields.next(packed, from);
+        byte[] value = PackedFields.pack(new byte[][] {FieldValueTextConverter.parse(String.class.getName(), text)});
+        return ByteBuffer.allocate(from + value.length + packed.length - to)
+                .put(packed, 0, from)
+                .put(value)
+                .put(packed, to, packed.length - to)
+                .array();
+    }
+
     /** Returns the ID in the field {@code job} or {@code ofJob}, or null if that field does not contain one. */
     @Nullable
     UUID job() {

@@ -18,6 +18,7 @@ import org.gridspace.job.OfferEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
+import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.TimingEntry;
 import org.gridspace.job.WorkerReportEntry;
@@ -278,6 +279,12 @@ final class MemberEntryRules implements EntryRules {
         caller.require(Right.RUN_JOBS);
         if (!selectsLeasableTasks(fields)) {
             throw caller.denied("lease tasks with this template", "the field 'queue' must be set");
+        } else if (fields.plain("queue") instanceof String queue
+                && queue.startsWith(TaskQueues.ofUntrustedOwner(""))
+                && !fields.hasText(
+                        "queue", TaskQueues.ofUntrustedOwner(caller.member().owner()))
+                && !caller.controlsJobOf(fields)) {
+            throw caller.denied("lease tasks with this template", "the queue belongs to another owner");
         }
         return template;
     }

@@ -27,7 +27,8 @@ public final class RequestAuthorizer {
     private final Caller caller;
     private final EntryRules entries;
     private final WorkerLockLimiter locks;
-    private final LeaseLimiter leases;
+    private final LenderStateRules state;
+    private final LenderRequestFilter filter;
 
     /** Creates the authorizers of one leader term, which share its caches and counters. */
     public static final class Factory {
@@ -37,6 +38,7 @@ public final class RequestAuthorizer {
         private final WorkerMessageLimiter limiter;
         private final TimingLimiter timings;
         private final ChunkHolderRules holders;
+        private final LenderStateRules state;
 
         /** @param clock supplies space time in milliseconds */
         public Factory(SpaceAccessControl permits, LongSupplier clock) {
@@ -44,6 +46,7 @@ public final class RequestAuthorizer {
             this.limiter = new WorkerMessageLimiter(clock);
             this.timings = new TimingLimiter(clock);
             this.holders = new ChunkHolderRules(clock);
+            this.state = new LenderStateRules(permits);
         }
 
         /** Returns an authorizer for a session, which is valid while the member has the given rights. */
@@ -57,15 +60,17 @@ public final class RequestAuthorizer {
                     session.isScoped()
                             ? new TaskEntryRules(caller)
                             : new MemberEntryRules(caller, limiter, timings, holders),
-                    locks);
+                    locks,
+                    state);
         }
     }
 
-    private RequestAuthorizer(Caller caller, EntryRules entries, WorkerLockLimiter locks) {
+    private RequestAuthorizer(Caller caller, EntryRules entries, WorkerLockLimiter locks, LenderStateRules state) {
+        this.state = state;
         this.locks = locks;
         this.caller = caller;
         this.entries = entries;
-        this.leases = new LeaseLimiter(caller);
+        this.filter = new LenderRequestFilter(caller);
     }
 
     /**
@@ -80,7 +85,12 @@ public final class RequestAuthorizer {
                 requireApplicationRights();
                 return new Request.Guarded(guarded.guards(), check(guarded.request()));
             }
-            return caller.has(Right.WRITE) || caller.view().isScoped() ? check(request) : leases.limit(check(request));
+            Request allowed = check(request);
+            if (caller.has(Right.WRITE)) {
+                return allowed;
+            }
+            state.admit(caller, allowed);
+            return caller.view().isScoped() ? allowed : filter.limit(allowed);
         } catch (AccessRefusedException e) {
             if (request instanceof Operation && caller.view().isDone(request.sequence())) {
                 return request;

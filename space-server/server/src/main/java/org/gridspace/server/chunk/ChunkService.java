@@ -198,9 +198,16 @@ public final class ChunkService implements AutoCloseable {
             return new Reply.Refused(request.sequence(), Refusal.UNREACHABLE, "the host is shutting down");
         }
 
-        /** Executes a lender's upload or lookup. The references are recorded first, and those that were not added are removed. */
+        /** Executes a lender's request. It drops only its own references. New ones are recorded first, and those that were not added are removed. */
         private Reply charged(PieceRequest request, Uploader lender) throws IOException {
             ChunkStore here = store();
+            if (request instanceof PieceRequest.Drop drop) {
+                List<ChunkHash> own = here.uploads()
+                        .release(each -> each.name().equals(lender.member().name()), drop.names());
+                return own.isEmpty()
+                        ? new Reply.Done(drop.sequence())
+                        : reply(new PieceRequest.Drop(drop.sequence(), own));
+            }
             List<ChunkHash> names = request instanceof PieceRequest.Put put
                     ? List.of(put.name())
                     : ((PieceRequest.Find) request).names();
@@ -210,8 +217,9 @@ public final class ChunkService implements AutoCloseable {
                 for (ChunkHash name : names) {
                     int length = request instanceof PieceRequest.Put put ? put.bytes().length : here.length(name);
                     if (!here.uploads().tryAdd(lender, name, length, capacity)) {
-                        return refused(
-                                request,
+                        return new Reply.Refused(
+                                request.sequence(),
+                                Refusal.UNREACHABLE, // the lender tries again while programs read its earlier results
                                 lender.member()
                                         + " has no room for more results that have not been read. A lender may use a quarter of the host's "
                                         + (capacity >> 20) + " MiB for large values, and all lenders half");

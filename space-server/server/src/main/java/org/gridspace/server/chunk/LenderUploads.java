@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.ServiceIds;
@@ -50,7 +51,8 @@ public final class LenderUploads {
     /** Records one more reference to a chunk, or returns false if that would exceed a share of the store's capacity. */
     synchronized boolean tryAdd(Uploader by, ChunkHash name, int length, long capacity) {
         Charge known = charges.getOrDefault(by, Map.of()).get(name);
-        long more = known == null ? Math.max(MIN_CHARGE_BYTES, length) : 0;
+        long before = known == null ? 0 : known.bytes; // a lookup may have been charged before the size was known
+        long more = Math.max(0, Math.max(MIN_CHARGE_BYTES, length) - before);
         long own = bytesByMember.getOrDefault(by.member().name(), 0L);
         if (own + more > capacity / SHARES_OF_ONE
                 || bytes + more > capacity / SHARES_OF_ALL
@@ -58,7 +60,7 @@ public final class LenderUploads {
             return false;
         }
         charges.computeIfAbsent(by, first -> new HashMap<>())
-                .put(name, known == null ? new Charge(more, 1) : new Charge(known.bytes, known.references + 1));
+                .put(name, new Charge(before + more, known == null ? 1 : known.references + 1));
         count(by, more);
         return true;
     }
@@ -86,12 +88,16 @@ public final class LenderUploads {
     }
 
     /** Forgets the references that a master takes over, and returns their names. */
-    synchronized List<ChunkHash> claim(UploadClaim claim) {
-        List<Uploader> ofWorker = uploaders().stream()
-                .filter(each -> ServiceIds.belongsTo(each.member(), claim.worker()))
-                .toList();
-        return claim.names().stream()
-                .filter(name -> ofWorker.stream().anyMatch(each -> remove(each, name)))
+    List<ChunkHash> claim(UploadClaim claim) {
+        return release(member -> ServiceIds.belongsTo(member, claim.worker()), claim.names());
+    }
+
+    /** Forgets one reference to each chunk that has one of the given lender, and returns the names of these chunks. */
+    synchronized List<ChunkHash> release(Predicate<Member> lender, List<ChunkHash> names) {
+        List<Uploader> its =
+                uploaders().stream().filter(each -> lender.test(each.member())).toList();
+        return names.stream()
+                .filter(name -> its.stream().anyMatch(each -> remove(each, name)))
                 .toList();
     }
 

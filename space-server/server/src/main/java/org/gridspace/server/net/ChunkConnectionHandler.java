@@ -161,7 +161,13 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
             Set<Right> rights = permits.of(member);
             Right ofOthers = rights.contains(Right.REPLICATE) ? null : Right.REPLICATE;
             Right missing = isFromHost ? ofOthers : RequiredRights.missing(request, rights);
-            if (missing != null) {
+            if (!isFromHost
+                    && request instanceof PieceRequest.Drop
+                    && rights.contains(Right.RUN_JOBS)
+                    && !rights.contains(Right.WRITE)) {
+                chunkSession.ask(request, new LeaseHolder(member, Set.of(), loop), this::answer);
+                return;
+            } else if (missing != null) {
                 answer(new Reply.Refused(request.sequence(), Refusal.DENIED, permits.refusal(member, missing)));
                 return;
             } else if (!isFromHost

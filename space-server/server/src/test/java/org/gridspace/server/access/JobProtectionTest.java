@@ -300,6 +300,9 @@ class JobProtectionTest extends JobScenario {
         }
         subtask.queue = TaskQueues.ofUntrustedOwner(role.toString());
         assertAccepted(task.write(subtask));
+
+        RawSession other = open(role == Role.LENDER ? Role.WORKER : Role.LENDER);
+        assertDenied(other.match(MatchKind.TAKE, 0, other.template(subtask), LONG));
     }
 
     @Test

@@ -11,6 +11,8 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.job.JobKeyRequestEntry;
 import org.gridspace.job.OutputEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskQueues;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.keys.Role;
 import org.gridspace.task.SharedEntry;
@@ -104,7 +106,9 @@ class LenderLimitsTest extends JobScenario {
     @Test
     void subtaskResult_ofAnotherRoot_canBeNeitherWrittenNorRemoved() throws Exception {
         RawSession honest = open("other", Role.LENDER);
-        long honestLease = submitAndLease(honest, subtask(job, 1, 7));
+        QueuedTaskEntry ofHonest = subtask(job, 1, 7);
+        ofHonest.queue = TaskQueues.ofUntrustedOwner("other");
+        long honestLease = submitAndLease(honest, ofHonest);
         RawSession task = scope(lender, Role.LENDER, lease);
         task.put(subtask(job, 0, 7));
         long twin = lender.lease(subtask(job, 0, 7));

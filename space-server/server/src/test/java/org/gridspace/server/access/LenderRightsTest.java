@@ -112,7 +112,7 @@ class LenderRightsTest extends JobScenario {
      * The bounds of all that a lender may write: the bytes of one entry, the number of entries, and the longest lease in
      * seconds, for a job with the default lease. Every entry also counts toward the lender's share of the space, which is
      * an eighth of the host's heap, and "share" means that only this limits it. Large results are in {@code
-     * LenderUploadsTest}, and shared objects have the limits of their heap.
+     * LenderUploadsTest}, and shared objects and entry types in {@code LenderStateRulesTest}.
      */
     private static final String BOUNDS = """
             ChunkHolderEntry   | 256   | 1024  | %d
@@ -506,7 +506,7 @@ class LenderRightsTest extends JobScenario {
         denied(new UploadClaim(UUID.fromString(workerOf(Role.LENDER)), List.of(HASH))::toRequest);
         accepted(n -> new PieceRequest.Put(n, HASH, BYTES));
         accepted(n -> new PieceRequest.Find(n, List.of(HASH)));
-        denied(n -> new PieceRequest.Drop(n, List.of(HASH, HASH)));
+        accepted(n -> new PieceRequest.Drop(n, List.of(HASH))); // only its own references
         denied(n -> new PieceRequest.OpenInput(n, "input"));
         assertThat(accepted(n -> new PieceRequest.Get(n, HASH))).isInstanceOf(Reply.PieceIs.class);
         assertThat(accepted(n -> new PieceRequest.GetAny(n, List.of(HASH), 0))).isInstanceOf(Reply.PieceIs.class);

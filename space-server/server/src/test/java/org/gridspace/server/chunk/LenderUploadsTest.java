@@ -89,6 +89,24 @@ class LenderUploadsTest {
     }
 
     @Test
+    void drop_byALender_removesOnlyItsOwnReferences() {
+        ask(new PieceRequest.Drop(1, List.of(INPUT, RESULT)), cellar);
+        assertThat(List.of(INPUT, RESULT)).allMatch(this::has);
+
+        ask(new PieceRequest.Drop(1, List.of(INPUT, RESULT)), attic);
+        assertThat(List.of(has(INPUT), has(RESULT))).containsExactly(true, false);
+    }
+
+    @Test
+    void upload_afterALookupOfUnknownSize_isChargedInFull() {
+        var uploads = new LenderUploads();
+        uploads.tryAdd(attic, INPUT, 0, 4 * MIB);
+        uploads.tryAdd(attic, INPUT, MIB, 4 * MIB);
+
+        assertThat(uploads.tryAdd(attic, RESULT, 1, 4 * MIB)).isFalse();
+    }
+
+    @Test
     void claim_atAHostOfThePreviousRelease_takesOverNothing() {
         var claim = new UploadClaim(ServiceIds.newId(attic.member()), List.of(INPUT));
         var ofLookup = new Reply.PiecesMissing(1, claim.toRequest(1).names().subList(0, 1));

@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import net.jini.core.entry.Entry;
 import org.gridspace.child.protocol.TaskRequestChannel;
 import org.gridspace.child.protocol.UntrustedDataException;
+import org.gridspace.common.StackTraces;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.JobSpaceException;
@@ -99,13 +100,18 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
         } catch (UntrustedDataException e) {
             return runHere();
         } catch (Exception e) { // Deserialization runs the job's code, which may throw anything.
+            if (StackTraces.ifUnsafe(e) != null) {
+                return runHere();
+            }
             throw unreadable(e);
         }
         if (Boolean.TRUE.equals(result.returned)) {
             return new Outcome(value, null);
         }
-        return new Outcome(
-                null, value instanceof Throwable thrown ? thrown : new SubtaskFailed(String.valueOf(result.message)));
+        Throwable failure =
+                value instanceof Throwable thrown ? thrown : new SubtaskFailed(String.valueOf(result.message));
+        // The parent may pass it on to the program's terminal, as an exception of its own.
+        return StackTraces.ifUnsafe(failure) == null ? new Outcome(null, failure) : runHere();
     }
 
     private @Nullable Object object(byte[] bytes) {

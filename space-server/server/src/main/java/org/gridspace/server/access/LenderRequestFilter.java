@@ -5,16 +5,18 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.gridspace.job.JobSpecEntry;
+import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Request;
 
 /**
- * Shortens the leases that a member without {@link Right#WRITE} asks for to those that an honest worker needs, so that
- * its entries end soon after their job. Confined to the space's thread.
+ * Corrects the requests of a member without {@link Right#WRITE}. Leases are shortened to those that an honest worker
+ * needs, so that the member's entries end soon after their job. The member's name replaces that of its machine, which
+ * programs print and nobody could verify. Confined to the space's thread.
  */
-final class LeaseLimiter {
+final class LenderRequestFilter {
     /** The lease that is always granted, also for the results of a job that has just ended. */
     static final long MIN_MILLIS = 60_000;
 
@@ -24,7 +26,7 @@ final class LeaseLimiter {
 
     private final Caller caller;
 
-    LeaseLimiter(Caller caller) {
+    LenderRequestFilter(Caller caller) {
         this.caller = caller;
     }
 
@@ -65,10 +67,12 @@ final class LeaseLimiter {
         List<NewEntry> limited = new ArrayList<>(entries.size());
         for (NewEntry entry : entries) {
             EntryFields fields = caller.fieldsOf(entry);
-            limited.add(
-                    OF_TASKS.contains(fields.kind())
-                            ? new NewEntry(entry.typeId(), entry.fields(), limit(entry.leaseMillis(), fields))
-                            : entry);
+            boolean namesMachine = fields.kind() == EntryKind.RESULT
+                    || fields.isOf(WorkerReportEntry.class) && !fields.has("crash"); // that one is signed
+            limited.add(new NewEntry(
+                    entry.typeId(),
+                    namesMachine ? fields.withText("machine", caller.member().name()) : entry.fields(),
+                    OF_TASKS.contains(fields.kind()) ? limit(entry.leaseMillis(), fields) : entry.leaseMillis()));
         }
         return limited;
     }
