@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param everythingInside whether tasks may do anything inside the sandbox, so that only the operating system confines
  *     them; see {@link SandboxPermission}
  * @param directory the working directory of tasks; null to let the worker choose
+ * @param confinement how far tasks are kept from the machine
  */
 public record SandboxProfile(
         String source,
@@ -33,7 +34,8 @@ public record SandboxProfile(
         List<GrantedHost> hosts,
         List<JobPermission> permissions,
         boolean everythingInside,
-        @Nullable Path directory) {
+        @Nullable Path directory,
+        Confinement confinement) {
 
     /** Copies the collections and fills in the default limits of unspecified resources. */
     public SandboxProfile {
@@ -45,6 +47,41 @@ public record SandboxProfile(
         paths = List.copyOf(paths);
         hosts = List.copyOf(hosts);
         permissions = List.copyOf(permissions);
+    }
+
+    /** Creates a profile whose tasks run in the sandbox. */
+    public SandboxProfile(
+            String source,
+            Map<Resource, Long> limits,
+            List<GrantedPath> paths,
+            boolean scratch,
+            List<GrantedHost> hosts,
+            List<JobPermission> permissions,
+            boolean everythingInside,
+            @Nullable Path directory) {
+        this(source, limits, paths, scratch, hosts, permissions, everythingInside, directory, Confinement.SANDBOX);
+    }
+
+    /** Returns a copy with another confinement. Unconfined tasks keep only the limits, and run in this process's directory. */
+    public SandboxProfile with(Confinement other) {
+        return other == Confinement.NONE
+                ? new SandboxProfile(
+                        source,
+                        limits,
+                        List.of(),
+                        false,
+                        List.of(),
+                        List.of(),
+                        true,
+                        Path.of("").toAbsolutePath(),
+                        other)
+                : new SandboxProfile(
+                        source, limits, paths, scratch, hosts, permissions, everythingInside, directory, other);
+    }
+
+    /** Returns whether tasks run as plain processes of the worker's user. */
+    public boolean isUnconfined() {
+        return confinement == Confinement.NONE;
     }
 
     /**

@@ -87,8 +87,10 @@ public final class EmbeddedGrid extends ForwardingGrid {
      * Starts an embedded grid like {@link #start(int)}, with options for the workers and their tasks.
      *
      * @throws GridUnavailable if the grid cannot be started
+     * @throws IllegalArgumentException if the options name a path that tasks cannot be given
      */
-    public static EmbeddedGrid start(LocalOptions options) {
+    public static EmbeddedGrid start(LocalOptions wanted) {
+        LocalOptions options = CommandLineAccess.addTo(wanted);
         LocalConsole console = LocalConsole.ifRequested(options.consolePort());
         Identity identity = ProcessCredentials.forNetwork(false);
         try (var started = new StartupRollback()) {

@@ -1,11 +1,15 @@
 package org.gridspace.local;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gridspace.grid.LocalOptions;
+import org.gridspace.policy.Confinement;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
@@ -27,31 +31,107 @@ final class LocalTaskPolicy {
     /** Number of tasks per slot that may wait for each other at the same time. */
     private static final int MAX_WAITING_TASKS = 24;
 
+    private static final String READ = "read";
+    private static final long LARGEST_FILE_BYTES = 1L << 44;
+
     private final LocalOptions options;
+    private final boolean isBoundToRoot = SandboxLocation.isBoundToRoot();
 
     LocalTaskPolicy(LocalOptions options) {
         this.options = options;
+    }
+
+    /** Returns how far tasks are kept from the machine. Root's tasks need to be root to use the paths that it names. */
+    Confinement confinement() {
+        if (options.unconfined()) {
+            return Confinement.NONE;
+        }
+        return isBoundToRoot || !options.read().isEmpty() || !options.write().isEmpty()
+                ? Confinement.SANDBOX_AS_ROOT
+                : Confinement.SANDBOX;
+    }
+
+    /** Returns whether tasks run as root although the program has not asked for anything that needs it. */
+    boolean isBoundToRoot() {
+        return isBoundToRoot && !options.unconfined();
     }
 
     /**
      * Returns the text of the policy file. Tasks may read the program's working directory, unless it is one that no
      * policy may grant, such as a whole home directory or {@code /tmp}, or one that sandbox processes cannot enter, which would
      * keep bubblewrap from starting.
+     *
+     * @throws IllegalArgumentException if the options name a path that cannot be granted
      */
     String policy() {
-        Path directory = workingDirectory();
-        String name = directory.toString().replace("\\", "\\\\").replace("\"", "\\\"");
-        List<String> there = List.of(
-                "    permission java.io.FilePermission \"" + name + "/-\", \"read\";",
-                "    permission org.gridspace.policy.SandboxPermission \"workingDirectory\", \"" + name + "\";");
-        String text = policy(there);
-        try {
-            boolean isIt = directory.equals(SandboxProfile.compile(PolicyFile.parse("tasks.policy", text))
-                    .directory());
-            return isIt && SandboxLocation.isReachable(directory) ? text : policy(List.of());
-        } catch (PolicyProblem e) {
+        if (options.unconfined()) {
             return policy(List.of());
         }
+        Path directory = workingDirectory();
+        List<String> lines = new ArrayList<>();
+        List<Path> outer = new ArrayList<>(options.read());
+        outer.addAll(options.write());
+        if (canEnter(directory) && problemOf(directory).isEmpty()) {
+            lines.addAll(grant(directory, READ));
+            outer.add(directory);
+        }
+        if (outer.stream().anyMatch(directory::startsWith)) {
+            lines.add("    permission org.gridspace.policy.SandboxPermission \"workingDirectory\", "
+                    + quoted(directory.toString()) + ";");
+        }
+        options.read().forEach(path -> lines.addAll(grantNamed(path, false, outer)));
+        options.write().forEach(path -> lines.addAll(grantNamed(path, true, outer)));
+        return policy(lines);
+    }
+
+    /** A link inside another granted folder is visible already, and needs only its target. */
+    private static List<String> grantNamed(Path path, boolean writes, List<Path> granted) {
+        String refusal = "tasks cannot " + (writes ? "write to " : "read ") + path + ": ";
+        Path real;
+        try {
+            real = (writes && !Files.exists(path) ? Files.createDirectories(path) : path).toRealPath();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(refusal + (writes ? "it cannot be created" : "it does not exist"), e);
+        }
+        problemOf(path).ifPresent(problem -> {
+            throw new IllegalArgumentException(
+                    refusal + problem + ". With the option unconfined, tasks can use all of your files");
+        });
+        String actions = !writes ? READ : Files.isDirectory(real) ? "read,write,delete" : "read,write";
+        List<String> lines = new ArrayList<>(grant(real, actions));
+        if (!real.equals(path) && granted.stream().noneMatch(outer -> !outer.equals(path) && path.startsWith(outer))) {
+            lines.addAll(grant(path, actions));
+        }
+        return lines;
+    }
+
+    /** Returns why no policy may grant a path. */
+    private static Optional<String> problemOf(Path path) {
+        if (path.toString().contains("${")) {
+            return Optional.of("a policy cannot name a path that contains ${");
+        }
+        try {
+            SandboxProfile.compile(
+                    PolicyFile.parse("", "grant {" + grant(path, READ).get(0) + "};"));
+            return Optional.empty();
+        } catch (PolicyProblem e) {
+            return Optional.of(String.valueOf(e.getMessage()).replaceFirst("(?s)^.*is refused: ", ""));
+        }
+    }
+
+    /** A security manager needs the folder itself too, for example in {@code createDirectories}. */
+    private static List<String> grant(Path path, String actions) {
+        return (Files.isDirectory(path) ? Stream.of(path + "/-", path.toString()) : Stream.of(path.toString()))
+                .map(target -> "    permission java.io.FilePermission " + quoted(target) + ", \"" + actions + "\";")
+                .toList();
+    }
+
+    private static String quoted(String text) {
+        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
+    }
+
+    private boolean canEnter(Path directory) {
+        return confinement() != Confinement.SANDBOX || SandboxLocation.isReachable(directory);
     }
 
     private static Path workingDirectory() {
@@ -59,13 +139,13 @@ final class LocalTaskPolicy {
     }
 
     /** Returns what to tell the user when a task cannot find a file, if the working directory is closed to tasks. */
-    static Optional<String> missingFileNotice() {
+    Optional<String> missingFileNotice() {
         Path directory = workingDirectory();
-        return SandboxLocation.isReachable(directory)
+        return canEnter(directory)
                 ? Optional.empty()
-                : Optional.of("Tasks cannot read files in the working directory " + directory + ": the tasks of root"
-                        + " run as an unprivileged user, who cannot enter it. Start the program as another user, or"
-                        + " run chmod o+rx on the directory and chmod o+x on its parents");
+                : Optional.of(
+                        "Tasks cannot read files in the working directory " + directory + ": the tasks of root"
+                                + " run as an unprivileged user, who cannot enter it. Name it in the option read of LocalOptions or gridspace run");
     }
 
     private String policy(List<String> more) {
@@ -74,7 +154,7 @@ final class LocalTaskPolicy {
         lines.add("    permission org.gridspace.policy.SandboxPermission \"everythingInside\";");
         lines.addAll(more);
         limits().forEach(limit -> lines.add("    permission org.gridspace.policy.ResourcePermission " + limit + ";"));
-        for (HostPort host : options.network()) {
+        for (HostPort host : options.unconfined() ? List.<HostPort>of() : options.network()) {
             lines.add("    permission java.net.SocketPermission \"" + HostPort.text(host.host(), host.port())
                     + "\", \"connect\";");
         }
@@ -92,7 +172,7 @@ final class LocalTaskPolicy {
                 limit("native-memory", NATIVE_MEMORY_BYTES),
                 limit("threads", MAX_THREADS),
                 limit("scratch", SCRATCH_BYTES),
-                limit("file-size", SCRATCH_BYTES),
+                limit("file-size", options.write().isEmpty() ? SCRATCH_BYTES : LARGEST_FILE_BYTES),
                 limit("files", 1_000_000),
                 limit("result", 1L << 30),
                 limit("output", 16 * MEBI),
@@ -111,6 +191,6 @@ final class LocalTaskPolicy {
      */
     long slotMemoryBytes() {
         return MAX_WAITING_TASKS
-                * (2 * options.memoryBytes() + METASPACE_BYTES + NATIVE_MEMORY_BYTES + MAX_THREADS * MEBI);
+                * (3 * options.memoryBytes() + METASPACE_BYTES + NATIVE_MEMORY_BYTES + MAX_THREADS * MEBI);
     }
 }

@@ -92,7 +92,9 @@ final class SupervisedWorker implements AutoCloseable {
         if (archive != null) {
             words.addAll(1, archive.jvmOptions());
         }
-        Process started = new ProcessBuilder(words).redirectErrorStream(true).start();
+        var builder = new ProcessBuilder(words).redirectErrorStream(true);
+        WorkerCommandLine.JVM_VARIABLES.forEach(builder.environment()::remove);
+        Process started = builder.start();
         process = started;
         Thread reader = DaemonThreads.start("gridspace-output-worker", () -> read(started));
         started.onExit().thenAcceptAsync(dead -> onExit(dead, reader), scheduler);

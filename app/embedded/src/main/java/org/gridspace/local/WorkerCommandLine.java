@@ -7,8 +7,6 @@ import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.code.ProgramJvm;
@@ -30,9 +28,15 @@ final class WorkerCommandLine {
             ProcessCredentials.PROPERTY,
             ConnectOptions.INSECURE_NETWORK,
             "gridspace.log.level",
-            "java.io.tmpdir");
+            "java.io.tmpdir",
+            "java.net.preferIPv4Stack",
+            "java.net.preferIPv6Addresses",
+            "jdk.lang.Process.launchMechanism",
+            "jdk.net.hosts.file",
+            "user.home");
 
-    private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(G1|Z|Shenandoah|Parallel)GC");
+    /** Their options are meant for the program. A heap size, a collector or a debugger's port would stop the worker. */
+    static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private static final int HEAP_MEBIBYTES_PER_SLOT = 256;
 
@@ -57,7 +61,7 @@ final class WorkerCommandLine {
         int slots = Math.min(options.workers(), WorkerConfig.MAX_SLOTS);
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(collector(System.getenv()));
+        command.add("-XX:+UseSerialGC");
         command.addAll(COMPILER);
         command.addAll(List.of("-XX:-UsePerfData", "-XX:MetaspaceSize=64m"));
         command.add("-Xmx" + Math.min(MAX_HEAP_MEBIBYTES, slots * HEAP_MEBIBYTES_PER_SLOT) + "m");
@@ -78,14 +82,21 @@ final class WorkerCommandLine {
         command.addAll(List.of("-cp", entries, "org.gridspace.worker.WorkerProcess"));
         command.addAll(List.of("--slots", Integer.toString(slots), "--alone"));
         Path policy = options.policy();
+        var rights = new LocalTaskPolicy(options);
+        command.addAll(List.of("--confinement", rights.confinement().name()));
+        if (rights.isBoundToRoot()) {
+            System.getLogger(WorkerCommandLine.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "Tasks run as root, because this machine lacks setpriv from util-linux or the right to switch users");
+        }
         if (policy == null) {
-            var rights = new LocalTaskPolicy(options);
             command.addAll(List.of(
                     "--memory",
                     Long.toString(slots * rights.slotMemoryBytes()),
                     "--encoded-rights",
                     URLEncoder.encode(rights.policy(), UTF_8)));
-            LocalTaskPolicy.missingFileNotice()
+            rights.missingFileNotice()
                     .ifPresent(
                             text -> command.addAll(List.of("--missing-file-notice", URLEncoder.encode(text, UTF_8))));
         } else {
@@ -102,16 +113,5 @@ final class WorkerCommandLine {
         List<String> own = options.policy() == null && ObjectGraph.isSupported() ? ProgramJvm.options() : List.of();
         return Stream.concat(own.stream().filter(JvmArguments::isTransferable), options.jvmOptions().stream())
                 .toList();
-    }
-
-    /**
-     * Returns the option that selects the serial garbage collector, or no option if the environment already selects a
-     * collector for all JVMs. The JVM does not start if two are selected.
-     */
-    static List<String> collector(Map<String, String> environment) {
-        boolean isNamed = Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
-                .anyMatch(name ->
-                        COLLECTOR.matcher(environment.getOrDefault(name, "")).find());
-        return isNamed ? List.of() : List.of("-XX:+UseSerialGC");
     }
 }

@@ -21,10 +21,13 @@ import java.util.stream.Stream;
 import org.gridspace.disk.Os;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.local.programs.ClosedFolder;
+import org.gridspace.local.programs.Everyday;
 import org.gridspace.local.programs.Isolation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code Grid.local} where something keeps it from its usual sandbox. */
 class UnusualMachineIT {
@@ -98,7 +101,7 @@ class UnusualMachineIT {
     }
 
     @Test
-    void start_policyThatPreventsTheLevelFull_warnsOnceWithCauseAndRemedy() throws Exception {
+    void start_withTheOptionNetwork_saysOnceWhatThatOpens() throws Exception {
         List<String> warnings = new CopyOnWriteArrayList<>();
         Logger logger = Logger.getLogger(SupervisedWorker.class.getName());
         var handler = new StreamHandler() {
@@ -116,10 +119,40 @@ class UnusualMachineIT {
         } finally {
             logger.removeHandler(handler);
         }
-        assertThat(warnings)
-                .singleElement()
-                .asString()
-                .contains("level os instead of full", "security manager", "remove");
+        assertThat(warnings).singleElement().asString().contains("option network", "every TCP address");
+    }
+
+    /** Each command changes the machine, inside a mount namespace of its own, and ends where the program's command begins. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "exec prlimit --cpu=86400 --as=68719476736 --nofile=2048",
+                "exec env 'JAVA_TOOL_OPTIONS=-Xms1g -Xmx1g -XX:+UseG1GC'",
+                "hide /usr/bin/bwrap; exec",
+                "hide /usr/bin/bwrap; exec setpriv --bounding-set=-all",
+                "hide /usr/bin/bwrap /usr/bin/setpriv /usr/bin/prlimit /usr/bin/setsid /bin/sh; exec",
+                "hide /usr/bin/bwrap; mount -t tmpfs -o noexec,mode=1777 none ../tmp; exec"
+            })
+    void local_onAnUnusualMachine_runsEverydayJava(String change) throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root can change a mount namespace");
+        Path temporary =
+                Os.setMode(Files.createDirectory(Os.setMode(root, "rwxr-xr-x").resolve("tmp")), "rwxr-xr-x");
+        Path project = Os.setMode(Files.createDirectory(root.resolve("project")), "rwxr-xr-x");
+        Os.setMode(Files.writeString(project.resolve("data.txt"), "42"), "rw-r--r--");
+        ProcessBuilder program = JavaProgram.of(
+                        JavaProgram.OWN_JDK,
+                        System.getProperty("java.class.path"),
+                        "-Djava.io.tmpdir=" + temporary,
+                        Everyday.class.getName())
+                .directory(project.toFile());
+        String hide = "hide() { for each; do mount --bind /dev/null $each; done; }; ";
+        program.command().addAll(0, List.of("unshare", "--mount", "bash", "-c", hide + change + " \"$@\"", "bash"));
+
+        assertThat(JavaProgram.run(program, root).lines())
+                .contains(
+                        "same as on a thread: true",
+                        "services are closed: true",
+                        "isolated: " + !change.contains("bwrap"));
     }
 
     /** Copies a file or a tree, if it exists, and replaces symbolic links with their targets. */

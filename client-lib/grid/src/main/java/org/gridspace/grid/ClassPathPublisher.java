@@ -22,6 +22,7 @@ import org.gridspace.graph.ObjectGraph;
 import org.gridspace.job.JobKey;
 import org.gridspace.travel.ClassPathEntry;
 import org.gridspace.travel.ClassPathListCodec;
+import org.gridspace.travel.ProgramEnvironment;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.WarningReceiver;
 import org.gridspace.travel.WithheldNames;
@@ -185,6 +186,9 @@ final class ClassPathPublisher {
             if (options.scheduling().needs().quorum() > 1) {
                 made.put(TaskDataKey.QUORUM_FILE, new byte[0]);
             }
+            made.put(
+                    ProgramEnvironment.VARIABLES_FILE,
+                    ProgramEnvironment.variables(options.trust().variables()));
             if (options.failOnWarnings()) {
                 made.put(WarningReceiver.FAILS_FILE, new byte[0]);
             }

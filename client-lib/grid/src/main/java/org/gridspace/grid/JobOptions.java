@@ -138,6 +138,7 @@ public record JobOptions(
         private final List<String> acceptedResults = new ArrayList<>();
         private long maxResultBytes = JobTrust.MAX_RESULT_BYTES;
         private final Set<String> properties = new HashSet<>();
+        private final Set<String> variables = new HashSet<>();
         private ProgressOptions progress = ProgressOptions.NONE;
         private boolean failOnWarnings;
 
@@ -415,6 +416,24 @@ public record JobOptions(
         }
 
         /**
+         * Sends environment variables to every worker, including untrusted ones, so that tasks get them from {@link System#getenv}.
+         *
+         * @param names the names of the variables; those that are not set are ignored
+         * @return this builder
+         * @throws IllegalArgumentException if a name contains {@code =}
+         */
+        public Builder env(String... names) {
+            for (String name : names) {
+                if (name.contains("=")) {
+                    throw new IllegalArgumentException(
+                            "env takes the name of one of the program's environment variables, without a value");
+                }
+                variables.add(name);
+            }
+            return this;
+        }
+
+        /**
          * Shows a progress bar for the job's tasks on standard error, with the rate and the time left. To count the
          * elements of a mapping instead, use {@link Mapping#progress}.
          *
@@ -460,7 +479,8 @@ public record JobOptions(
             var needs = new JobNeeds(labels, memoryBytes, slots, quorum);
             var scheduling =
                     new Scheduling(priority, needs, same, checksAll, retries, deadline, secondCopies, picksWorkers);
-            var trust = new JobTrust(trustedWorkersOnly, trustedOwners, acceptedResults, properties, maxResultBytes);
+            var trust = new JobTrust(
+                    trustedWorkersOnly, trustedOwners, acceptedResults, properties, variables, maxResultBytes);
             return new JobOptions(
                     resources, sandbox, lease, inputs, output, scheduling, trust, progress, failOnWarnings);
         }

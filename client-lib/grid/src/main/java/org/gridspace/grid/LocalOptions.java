@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  *     {@code network}; null for none
  * @param jvmOptions the options for the JVMs that run tasks; see {@link Builder#jvmOptions}
  * @param consolePort the preferred port of the web console, 0 for any, or -1 for no console; see {@link Builder#console()}
+ * @param read the files and folders that tasks may read besides the working directory
+ * @param write the files and folders that tasks may read and change
+ * @param unconfined whether tasks run without a sandbox
  */
 @PublicApi
 public record LocalOptions(
@@ -42,7 +45,10 @@ public record LocalOptions(
         @Internal List<HostPort> network,
         @Nullable Path policy,
         List<String> jvmOptions,
-        int consolePort) {
+        int consolePort,
+        List<Path> read,
+        List<Path> write,
+        boolean unconfined) {
     private static final int MAX_PORT = 65_535;
     private static final long MIN_MEMORY = 16L << 20;
     private static final Duration MIN_TIME = Duration.ofMillis(10);
@@ -61,6 +67,13 @@ public record LocalOptions(
     @Internal
     public LocalOptions {
         network = List.copyOf(network);
+        read = read.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+        write = write.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+        if (policy != null && (unconfined || !read.isEmpty() || !write.isEmpty())) {
+            throw new IllegalArgumentException(
+                    "read, write and unconfined cannot be combined with a policy file; grant the paths in the file instead: "
+                            + policy);
+        }
         jvmOptions = joined(jvmOptions);
         jvmOptions.forEach(LocalOptions::checkJvmOption);
         if (workers < 1) {
@@ -73,6 +86,19 @@ public record LocalOptions(
         if (time != null && time.compareTo(MIN_TIME) < 0) {
             throw new IllegalArgumentException("the time limit of a task must be 10 ms or more, but was " + time);
         }
+    }
+
+    /** Creates options that give tasks no further files. */
+    @Internal
+    public LocalOptions(
+            int workers,
+            long memoryBytes,
+            @Nullable Duration time,
+            List<HostPort> network,
+            @Nullable Path policy,
+            List<String> jvmOptions,
+            int consolePort) {
+        this(workers, memoryBytes, time, network, policy, jvmOptions, consolePort, List.of(), List.of(), false);
     }
 
     /** Creates options without JVM options and without a console. */
@@ -130,6 +156,9 @@ public record LocalOptions(
 
         private final List<HostPort> network = new ArrayList<>();
         private final List<String> jvmOptions = new ArrayList<>();
+        private final List<Path> read = new ArrayList<>();
+        private final List<Path> write = new ArrayList<>();
+        private boolean unconfined;
         private int workers = ControlGroup.availableProcessors();
         private @Nullable Long memoryBytes;
         private @Nullable Duration time;
@@ -176,7 +205,7 @@ public record LocalOptions(
 
         /**
          * Allows tasks to connect to a host and port. Call this once for each host. By default, tasks have no network
-         * access.
+         * access. With OS isolation, tasks can then connect to every other TCP address too, though not look up its name.
          *
          * @param hostAndPort the host and port, such as {@code api.example.org:443}
          * @return this builder
@@ -192,8 +221,42 @@ public record LocalOptions(
         }
 
         /**
+         * Lets tasks read files, or folders and everything below them. By default, they can read the working directory.
+         *
+         * @param paths existing files or folders. A home folder, its hidden files and {@code /tmp} need {@link #unconfined}
+         * @return this builder
+         */
+        public Builder read(Path... paths) {
+            read.addAll(List.of(paths));
+            return this;
+        }
+
+        /**
+         * Lets tasks read and change files, or folders and everything below them. By default, they can write only to a
+         * private temporary folder.
+         *
+         * @param paths files or folders, as for {@link #read}. A path that does not exist is created as a folder
+         * @return this builder
+         */
+        public Builder write(Path... paths) {
+            write.addAll(List.of(paths));
+            return this;
+        }
+
+        /**
+         * Runs tasks without a sandbox, as plain processes of this user: with the user's files, environment, network and
+         * programs. The limits on memory and time still apply.
+         *
+         * @return this builder
+         */
+        public Builder unconfined() {
+            unconfined = true;
+            return this;
+        }
+
+        /**
          * Sets a policy file that defines what tasks may do. The file specifies limits and hosts itself, so it cannot
-         * be combined with {@link #memory}, {@link #time} or {@link #network}.
+         * be combined with {@link #memory}, {@link #time}, {@link #network}, {@link #read}, {@link #write} or {@link #unconfined}.
          *
          * @param file the policy file
          * @return this builder
@@ -249,8 +312,7 @@ public record LocalOptions(
          * Builds the options.
          *
          * @return the options that have been set
-         * @throws IllegalArgumentException if a value is out of range, a policy file is combined with memory, time or
-         *     network settings, or a JVM option sets what the sandbox or the program determines, such as {@code -Xmx}
+         * @throws IllegalArgumentException if a value is out of range, a policy file is combined with what it sets itself, or a JVM option sets what the sandbox or the program determines, such as {@code -Xmx}
          */
         public LocalOptions build() {
             if (policy != null && (memoryBytes != null || time != null || !network.isEmpty())) {
@@ -260,7 +322,8 @@ public record LocalOptions(
             long most = memoryBytes == null
                     ? Math.max(MIN_MEMORY, Runtime.getRuntime().maxMemory())
                     : memoryBytes;
-            return new LocalOptions(workers, most, time, network, policy, jvmOptions, consolePort);
+            return new LocalOptions(
+                    workers, most, time, network, policy, jvmOptions, consolePort, read, write, unconfined);
         }
     }
 }

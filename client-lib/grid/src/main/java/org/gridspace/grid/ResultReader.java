@@ -110,7 +110,7 @@ final class ResultReader {
         }
         switch (kind.get()) {
             case RETURNED -> returned(future, result, isTrusted);
-            case THREW -> future.fail(NetworkAdvice.addTo(thrown(future, result, isTrusted)));
+            case THREW -> future.fail(thrown(future, result, isTrusted));
             case NOT_LOADABLE -> future.fail(notLoadable(result));
             case DIED ->
                 future.fail(new TaskFailed(

@@ -250,6 +250,7 @@ final class TaskOutputCollector {
     private boolean isRepeatedNotice(String line) {
         return (line.startsWith(WithheldNames.NOTICE)
                         || line.startsWith(ProgramEnvironment.NOT_APPLIED)
+                        || line.startsWith(ProgramEnvironment.SANDBOX_NOTICE)
                         || line.startsWith(LibrarySetting.WARNING)
                         || line.startsWith(GeneratorCopies.WARNING)
                         || line.startsWith(TaskEnvelope.CHANGE_WARNING))

@@ -11,6 +11,7 @@ import org.gridspace.annotation.Internal;
  * @param owners the owners, besides the job's own, whose workers are trusted
  * @param acceptedResults patterns for the additional classes that untrusted workers may return
  * @param properties the system properties that are sent to every worker
+ * @param variables the environment variables that are sent to every worker
  * @param maxResultBytes the serialized size of the largest result that an untrusted worker may return
  */
 @Internal
@@ -19,6 +20,7 @@ public record JobTrust(
         Set<String> owners,
         List<String> acceptedResults,
         Set<String> properties,
+        Set<String> variables,
         long maxResultBytes) {
     /** The default of {@link #maxResultBytes}, which is what the most generous bundled policy lets a task return. */
     public static final long MAX_RESULT_BYTES = 256 << 20;
@@ -31,11 +33,12 @@ public record JobTrust(
         owners = Set.copyOf(owners);
         acceptedResults = List.copyOf(acceptedResults);
         properties = Set.copyOf(properties);
+        variables = Set.copyOf(variables);
     }
 
-    /** Creates options with the default size of results. */
+    /** Creates options without variables and with the default size of results. */
     public JobTrust(
             boolean trustedWorkersOnly, Set<String> owners, List<String> acceptedResults, Set<String> properties) {
-        this(trustedWorkersOnly, owners, acceptedResults, properties, MAX_RESULT_BYTES);
+        this(trustedWorkersOnly, owners, acceptedResults, properties, Set.of(), MAX_RESULT_BYTES);
     }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.Provider;
 import java.security.Security;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,12 @@ import org.gridspace.graph.WriteHooks;
 public final class ProgramEnvironment {
     /** The resource with the system properties that only trusted workers receive, in the format of {@link #write}. */
     public static final String PROPERTIES_FILE = "META-INF/gridspace/properties";
+
+    /** The resource with the environment variables that a job sends, in the format of {@link #write}. */
+    public static final String VARIABLES_FILE = "META-INF/gridspace/variables";
+
+    /** In {@link #VARIABLES_FILE}, a name that no variable has, for the {@link WithheldNames} of the program's others. */
+    public static final String OTHER_VARIABLES = "=";
 
     /** The name of the setting that holds the {@link WithheldNames} of the properties that a task is sent without. */
     public static final String WITHHELD = "withheld";
@@ -39,6 +46,9 @@ public final class ProgramEnvironment {
 
     /** The start of the warning about a setting of the program that a task runs without. */
     public static final String NOT_APPLIED = "Gridspace cannot give tasks the program's ";
+
+    /** The start of the warning that the sandbox has kept a task from a file or an address. */
+    public static final String SANDBOX_NOTICE = "Gridspace's sandbox ";
 
     /** Marks a time zone or locale that its name does not identify. The object follows, serialized and in Base64. */
     public static final String OBJECT = "=";
@@ -107,6 +117,16 @@ public final class ProgramEnvironment {
             }
         });
         return all;
+    }
+
+    /** Returns the content of {@link #VARIABLES_FILE} for a job that sends the given variables, if they are set. */
+    public static byte[] variables(Set<String> listed) {
+        Map<String, String> sent = new TreeMap<>(System.getenv());
+        Set<String> others = new HashSet<>(sent.keySet());
+        others.removeAll(listed);
+        sent.keySet().retainAll(listed);
+        sent.put(OTHER_VARIABLES, WithheldNames.of(others).toString());
+        return write(sent);
     }
 
     private static boolean isProgramProperty(String name) {

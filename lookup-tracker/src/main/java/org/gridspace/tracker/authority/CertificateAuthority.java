@@ -320,7 +320,7 @@ public final class CertificateAuthority implements CertificateService {
                 if (!folder.has(file) || !folder.read(file, all.text()::equals)) {
                     LOG.log(
                             Level.WARNING,
-                            "members have reported revocations that this machine lacked; they apply again");
+                            "members have reported revocations that this machine lacked; see `gridspace keys list`");
                     folder.write(file, all.text());
                     own.refresh();
                 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.Held;
 import org.gridspace.client.PendingMatch;
@@ -493,13 +494,14 @@ final class LeasedTask {
      * job, and ends with the task lease.
      */
     CompletableFuture<ScopedSession> openScope(long longestLeaseMillis) {
-        return scope.open(() -> {
+        Supplier<CompletableFuture<ScopedSession>> opener = () -> {
             if (!awaitOwnLease() || stopped() != null) {
                 return CompletableFuture.failedFuture(new IllegalStateException("the task has been stopped"));
             }
             switchToLongestLease();
             return Objects.requireNonNull(lease).held().openScope("job", longestLeaseMillis);
-        });
+        };
+        return scope.open(opener, () -> stop(StopReason.WORKER_ENDS)); // it runs again, instead of failing
     }
 
     /**

@@ -309,6 +309,9 @@ final class TaskGateway implements TaskRequestHandler {
         session = await(future);
         if (session == null) {
             future.thenAccept(ScopedSession::end);
+            if (isOpen()) {
+                future.cancel(false); // see TaskScope
+            }
         }
         return session;
     }

@@ -9,13 +9,25 @@ final class TaskScope {
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private volatile boolean wasRequested;
 
-    /** Opens the task's session. If the scope has ended meanwhile, the session ends at once. */
-    CompletableFuture<ScopedSession> open(Supplier<CompletableFuture<ScopedSession>> opener) {
+    /**
+     * Opens the task's session. If the scope has ended meanwhile, the session ends at once.
+     *
+     * @param onOutage runs if the result is cancelled, because the space has not answered in time
+     */
+    CompletableFuture<ScopedSession> open(Supplier<CompletableFuture<ScopedSession>> opener, Runnable onOutage) {
         wasRequested = true;
-        return opener.get().thenApply(session -> {
-            ended.thenRun(session::end);
-            return session;
+        CompletableFuture<ScopedSession> opened = opener.get()
+                .thenApply(session -> {
+                    ended.thenRun(session::end);
+                    return session;
+                })
+                .copy();
+        opened.whenComplete((session, failure) -> {
+            if (opened.isCancelled()) {
+                onOutage.run();
+            }
         });
+        return opened;
     }
 
     boolean wasRequested() {

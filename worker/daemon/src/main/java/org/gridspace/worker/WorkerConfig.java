@@ -7,6 +7,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.disk.ControlGroup;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.keys.Identity;
+import org.gridspace.policy.Confinement;
 import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param programSecret the secret of the program that started the worker to serve only that program, or null for any
  *     other worker. It replaces the file.
  * @param lending the terms on which the machine is made available
+ * @param confinement how far tasks are kept from the machine; only a worker that serves one program may weaken it
  */
 public record WorkerConfig(
         GridNetwork network,
@@ -46,7 +48,8 @@ public record WorkerConfig(
         long memory,
         @Nullable String rights,
         @Nullable OwnerSecret programSecret,
-        MachineSharingSettings lending) {
+        MachineSharingSettings lending,
+        Confinement confinement) {
     /** Maximum number of slots of one worker. */
     public static final int MAX_SLOTS = 512;
 
@@ -56,6 +59,9 @@ public record WorkerConfig(
     public WorkerConfig {
         if (slots < 1 || slots > MAX_SLOTS) {
             throw new IllegalArgumentException("a worker must have 1 to " + MAX_SLOTS + " slots, not " + slots);
+        }
+        if (confinement != Confinement.SANDBOX && programSecret == null) {
+            throw new IllegalArgumentException("only a worker that serves one program can weaken the sandbox");
         }
         if (hold.compareTo(Duration.ofSeconds(1)) < 0) {
             throw new IllegalArgumentException("the task lease must be at least 1 second, not " + hold);
@@ -90,7 +96,8 @@ public record WorkerConfig(
                 MachineMemory.threeQuarters(),
                 null,
                 null,
-                MachineSharingSettings.STANDARD);
+                MachineSharingSettings.STANDARD,
+                Confinement.SANDBOX);
     }
 
     /** Returns a copy for the given network that uses the secret file of the network's identity. */
@@ -106,55 +113,150 @@ public record WorkerConfig(
                 memory,
                 rights,
                 programSecret,
-                lending);
+                lending,
+                confinement);
     }
 
     /** Returns a copy with the given number of slots. */
     public WorkerConfig withSlots(int count) {
         return new WorkerConfig(
-                network, policy, count, sandbox, secret, hold, isHoldFixed, memory, rights, programSecret, lending);
+                network,
+                policy,
+                count,
+                sandbox,
+                secret,
+                hold,
+                isHoldFixed,
+                memory,
+                rights,
+                programSecret,
+                lending,
+                confinement);
     }
 
     /** Returns a copy with the given sandbox level. */
     public WorkerConfig withSandbox(@Nullable SandboxLevel level) {
         return new WorkerConfig(
-                network, policy, slots, level, secret, hold, isHoldFixed, memory, rights, programSecret, lending);
+                network,
+                policy,
+                slots,
+                level,
+                secret,
+                hold,
+                isHoldFixed,
+                memory,
+                rights,
+                programSecret,
+                lending,
+                confinement);
     }
 
     /** Returns a copy with the given file for the user's secret. */
     public WorkerConfig withSecret(Path file) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, file, hold, isHoldFixed, memory, rights, programSecret, lending);
+                network,
+                policy,
+                slots,
+                sandbox,
+                file,
+                hold,
+                isHoldFixed,
+                memory,
+                rights,
+                programSecret,
+                lending,
+                confinement);
     }
 
     /** Returns a copy in which all task leases have the given duration. */
     public WorkerConfig withHold(Duration duration) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, duration, true, memory, rights, programSecret, lending);
+                network,
+                policy,
+                slots,
+                sandbox,
+                secret,
+                duration,
+                true,
+                memory,
+                rights,
+                programSecret,
+                lending,
+                confinement);
     }
 
     /** Returns a copy with the given memory limit for all sandbox processes together, in bytes. */
     public WorkerConfig withMemory(long bytes) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, hold, isHoldFixed, bytes, rights, programSecret, lending);
+                network,
+                policy,
+                slots,
+                sandbox,
+                secret,
+                hold,
+                isHoldFixed,
+                bytes,
+                rights,
+                programSecret,
+                lending,
+                confinement);
     }
 
     /** Returns a copy for a worker that serves only the program that starts it. */
     public WorkerConfig forOneProgram(OwnerSecret its) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, its, lending);
+                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, its, lending, confinement);
     }
 
     /** Returns a copy that uses the given policy text instead of a policy file. */
     public WorkerConfig withRights(String text) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, text, programSecret, lending);
+                network,
+                policy,
+                slots,
+                sandbox,
+                secret,
+                hold,
+                isHoldFixed,
+                memory,
+                text,
+                programSecret,
+                lending,
+                confinement);
+    }
+
+    /** Returns a copy with the given confinement, for a worker that {@linkplain #forOneProgram serves one program}. */
+    public WorkerConfig withConfinement(Confinement other) {
+        return new WorkerConfig(
+                network,
+                policy,
+                slots,
+                other == Confinement.NONE ? SandboxLevel.PROCESS : sandbox,
+                secret,
+                hold,
+                isHoldFixed,
+                memory,
+                rights,
+                programSecret,
+                lending,
+                other);
     }
 
     /** Returns a copy with the given lending terms. */
     public WorkerConfig withLending(MachineSharingSettings terms) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, programSecret, terms);
+                network,
+                policy,
+                slots,
+                sandbox,
+                secret,
+                hold,
+                isHoldFixed,
+                memory,
+                rights,
+                programSecret,
+                terms,
+                confinement);
     }
 
     /**
@@ -192,8 +294,9 @@ public record WorkerConfig(
      * @throws PolicyProblem if the policy is invalid; the exception lists all problems
      */
     SandboxProfile profile() throws PolicyProblem {
-        return rights == null
+        SandboxProfile profile = rights == null
                 ? SandboxProfile.read(policy)
                 : SandboxProfile.compile(PolicyFile.parse("the program's policy", rights));
+        return profile.with(confinement);
     }
 }

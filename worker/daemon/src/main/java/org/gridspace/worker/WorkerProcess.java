@@ -25,6 +25,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.disk.Os;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.policy.Confinement;
 import org.gridspace.policy.PolicyLocator;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.worker.sandbox.SandboxLevel;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  *       {@code --hold SECONDS}
  *   <li>{@code --alone}: the worker serves only the program that starts it. It uses no tracker, but exchanges the
  *       lines of {@link ParentProtocol} with the program, and implies {@code --until-eof}
+ *   <li>{@code --confinement NAME}: with {@code --alone}, a constant of {@link Confinement}
  *   <li>{@code --missing-file-notice TEXT}: a form-encoded notice to print when a task cannot find a file
  *   <li>{@code --until-eof}: exit at the end of standard input, so that the worker cannot outlive its parent process
  * </ul>
@@ -92,7 +94,7 @@ public final class WorkerProcess {
             return 1;
         }
         if (config.alone()) {
-            printNotices(node, arguments.missingFileNotice(), out);
+            printNotices(node, config, arguments.missingFileNotice(), out);
         }
         var over = new CountDownLatch(1);
         Runtime.getRuntime()
@@ -115,11 +117,18 @@ public final class WorkerProcess {
         return 0;
     }
 
-    private static void printNotices(WorkerNode node, @Nullable String missingFile, PrintStream out) {
+    private static void printNotices(
+            WorkerNode node, WorkerConfig config, @Nullable String missingFile, PrintStream out) {
         if (missingFile != null) {
             node.onMissingFile(() -> out.println("NOTICE " + missingFile));
         }
-        if (Os.isLinux() && node.sandboxLevel() != SandboxLevel.FULL) {
+        if (node.sandboxLevel() == SandboxLevel.OS && config.rights() != null) {
+            out.println(
+                    "NOTICE With the option network, tasks can connect to every TCP address and port that this machine can reach,"
+                            + " although only the named hosts can be looked up by name. Files and programs stay closed");
+        } else if (Os.isLinux()
+                && node.sandboxLevel() != SandboxLevel.FULL
+                && config.confinement() != Confinement.NONE) {
             out.println("NOTICE Tasks run at sandbox level " + node.sandboxLevel() + " instead of full"
                     + (node.sandboxLevel().isolated() ? "" : ", so they are not isolated from this machine") + ": "
                     + String.join("; ", node.missing()));
@@ -155,6 +164,7 @@ public final class WorkerProcess {
             boolean untilEof = false;
             boolean insecure = false;
             boolean alone = false;
+            Confinement confinement = Confinement.SANDBOX;
             for (int i = 0; i < args.length; i++) {
                 switch (args[i]) {
                     case "--until-eof" -> untilEof = true;
@@ -165,6 +175,7 @@ public final class WorkerProcess {
                     case "--rights" -> rights = value(args, ++i);
                     case "--encoded-rights" -> rights = URLDecoder.decode(value(args, ++i), UTF_8);
                     case "--missing-file-notice" -> notice = URLDecoder.decode(value(args, ++i), UTF_8);
+                    case "--confinement" -> confinement = Confinement.valueOf(value(args, ++i));
                     case "--host" -> host = value(args, ++i);
                     case "--slots" -> slots = Integer.valueOf(value(args, ++i));
                     case "--sandbox" -> sandbox = level(value(args, ++i));
@@ -187,7 +198,7 @@ public final class WorkerProcess {
             }
             config = rights == null ? config : config.withRights(rights);
             config = alone ? config.forOneProgram(readSecret(in)) : config;
-            return new Arguments(config, untilEof, notice);
+            return new Arguments(config.withConfinement(confinement), untilEof, notice);
         }
 
         private static OwnerSecret readSecret(BufferedReader in) throws IOException {

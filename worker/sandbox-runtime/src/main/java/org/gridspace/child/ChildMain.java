@@ -3,12 +3,12 @@ package org.gridspace.child;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.FileDescriptor;
-import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.security.CodeSource;
+import java.security.Permissions;
 import java.security.Policy;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.Frame;
@@ -23,7 +23,7 @@ import org.gridspace.task.TaskHost;
  * The entry point of a sandbox process. It reads its settings, installs a security manager if the settings require one,
  * and then reads frames until the worker closes the pipe.
  *
- * <p>There are two threads. The main thread always reads standard input, whatever a task is doing, and halts the
+ * <p>There are two threads. The main thread always reads from the worker, whatever a task is doing, and halts the
  * process as soon as the pipe closes, so a sandbox process never outlives its worker. It also answers pings while a
  * task runs. The task thread belongs to the job's thread group and runs all of the job's code. The job's classes cannot
  * access the main thread or the two pipes.
@@ -47,7 +47,7 @@ public final class ChildMain {
     public static void main(String[] args) {
         int code = BROKEN;
         try {
-            FrameInput in = new FrameInput(new BufferedInputStream(new FileInputStream(FileDescriptor.in), 1 << 16));
+            FrameInput in = new FrameInput(new BufferedInputStream(WorkerPipe.input(), 1 << 16));
             WorkerPipe pipe = new WorkerPipe();
             LimitExitHandler exitHandler = new LimitExitHandler(pipe);
             Frame frame = in.next(MAX_FRAME);
@@ -94,11 +94,12 @@ public final class ChildMain {
         System.setOut(captured);
         System.setErr(captured);
         if (settings.guard() != SecurityMode.NONE) {
-            Policy.setPolicy(new RuntimePolicy(own, JobPermissions.of(settings)));
+            Permissions granted = JobPermissions.of(settings);
+            Policy.setPolicy(new RuntimePolicy(own, granted));
             System.setSecurityManager(
                     settings.guard() == SecurityMode.ALL
                             ? new JobSecurityManager(group, settings.threads(), settings.files())
-                            : new OutboundSecurityManager(group));
+                            : new OutboundSecurityManager(group, granted));
         }
         error.write(SandboxProcessSettings.OUTPUT_BEGINS.concat("\n").getBytes(StandardCharsets.UTF_8));
         return job;

@@ -27,7 +27,6 @@ import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.WarningReceiver;
 import org.gridspace.travel.allow.TaskCodeClasses;
 import org.gridspace.travel.value.PerProcessValueCache;
-import org.gridspace.weaving.LocatedClassFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +48,7 @@ final class JobClassLoader extends URLClassLoader {
 
     private final WarningReceiver warnings;
     private final WithheldAccessReporter withheld;
+    private final AccessAdvisor advisor;
 
     private final TaskDataGuard guard;
 
@@ -73,6 +73,7 @@ final class JobClassLoader extends URLClassLoader {
                 ? WarningReceiver.showing(new WarningPrinter())
                 : WarningReceiver.failing();
         this.withheld = new WithheldAccessReporter(code, program, warnings);
+        this.advisor = new AccessAdvisor(warnings, domain.getPermissions());
         this.woven = code.entry(ClassPathListCodec.SHARES) == null ? null : new JobClassWeaver(this);
         this.hasQuorum = code.entry(TaskDataKey.QUORUM_FILE) != null;
         EnvironmentApplier.setAssertions(code, this);
@@ -142,6 +143,10 @@ final class JobClassLoader extends URLClassLoader {
         return withheld;
     }
 
+    AccessAdvisor advisor() {
+        return advisor;
+    }
+
     /** Returns whether the job uses shared objects. */
     boolean usesSharedObjects() {
         return exposed.usesSharedObjects();
@@ -158,8 +163,9 @@ final class JobClassLoader extends URLClassLoader {
         String path = name.replace('.', '/').concat(".class");
         byte[] bytes = files.load(path);
         try {
-            if (woven != null) {
-                return findWoven(name, path, bytes, woven);
+            boolean isWatched = advisor.watchesCalls() && guard.isInProgramPackage(name);
+            if (woven != null || isWatched) {
+                return findWoven(name, path, bytes, isWatched);
             }
             return bytes == null ? super.findClass(name) : defineFromJar(name, path, bytes);
         } catch (LinkageError e) {
@@ -212,20 +218,23 @@ final class JobClassLoader extends URLClassLoader {
         }
     }
 
-    private Class<?> findWoven(String name, String path, byte @Nullable [] bytes, JobClassWeaver weaving)
+    private Class<?> findWoven(String name, String path, byte @Nullable [] bytes, boolean isWatched)
             throws ClassNotFoundException {
         if (bytes != null) {
-            return defineFromJar(name, path, weaving.weave(bytes));
+            return defineFromJar(name, path, weave(bytes, isWatched));
         }
         URL url = super.findResource(path);
         if (url == null) {
             throw new ClassNotFoundException(name);
         }
-        LocatedClassFile found = JobClassWeaver.at(url, path);
-        byte[] wovenBytes = weaving.weave(found.bytes());
-        return wovenBytes == found.bytes()
-                ? super.findClass(name)
-                : defineClass(name, wovenBytes, 0, wovenBytes.length, found.source());
+        byte[] original = JobClassWeaver.read(url, path);
+        byte[] wovenBytes = weave(original, isWatched);
+        return wovenBytes == original ? super.findClass(name) : defineFromJar(name, path, wovenBytes);
+    }
+
+    private byte[] weave(byte[] classFile, boolean isWatched) {
+        byte[] shared = woven == null ? classFile : woven.weave(classFile);
+        return isWatched ? FileCalls.watch(shared, advisor) : shared;
     }
 
     @Override

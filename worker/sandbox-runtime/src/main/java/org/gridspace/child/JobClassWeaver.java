@@ -36,12 +36,10 @@ final class JobClassWeaver implements ClassLookup {
         return woven == null ? shared : woven;
     }
 
-    /**
-     * Reads a class file from the program's class path, together with the code source with which to define the class.
-     */
-    static LocatedClassFile at(URL url, String path) throws ClassNotFoundException {
+    /** Reads a class file from the program's class path. */
+    static byte[] read(URL url, String path) throws ClassNotFoundException {
         try {
-            return AccessController.doPrivileged(new ReadClassAction(url, path));
+            return AccessController.doPrivileged(new ReadClassAction(url, path)).bytes();
         } catch (PrivilegedActionException e) {
             throw new ClassNotFoundException(path, e.getCause());
         }

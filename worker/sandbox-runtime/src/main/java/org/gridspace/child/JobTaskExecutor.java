@@ -153,6 +153,7 @@ final class JobTaskExecutor {
             permissions.setReadOnly();
             ProtectionDomain domain = new ProtectionDomain(source, permissions);
             loader = new JobClassLoader(code, program, domain, new TaskApiClassLoader(door), taskDataKey);
+            ReportingEnvironment.install(code, loader);
             if (program.length > 0) {
                 EnvironmentApplier.setSystemClassLoader(loader);
             }

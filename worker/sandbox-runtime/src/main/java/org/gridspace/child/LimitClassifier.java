@@ -1,6 +1,7 @@
 package org.gridspace.child;
 
 import java.io.IOException;
+import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class LimitClassifier {
     private static final int MAX_DEPTH = 16;
 
+    private final boolean isConfined = !Boolean.getBoolean(SandboxProcessSettings.UNCONFINED);
     private final boolean scratch;
 
     /**
@@ -53,7 +55,7 @@ final class LimitClassifier {
         if (thrown instanceof OutOfMemoryError) {
             return memoryLimit(message);
         }
-        return thrown instanceof IOException && message != null ? ioLimit(message) : null;
+        return thrown instanceof IOException && message != null && isConfined ? ioLimit(message) : null;
     }
 
     /**

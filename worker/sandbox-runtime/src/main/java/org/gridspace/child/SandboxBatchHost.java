@@ -72,6 +72,11 @@ final class SandboxBatchHost implements BatchHost {
     }
 
     @Override
+    public void onFailure(Throwable failure) {
+        Objects.requireNonNull(loader).advisor().explain(failure);
+    }
+
+    @Override
     public boolean renewOutputLimit() {
         return output.renewLimit();
     }

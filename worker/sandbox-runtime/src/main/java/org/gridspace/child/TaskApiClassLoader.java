@@ -55,7 +55,8 @@ final class TaskApiClassLoader extends ClassLoader {
                 && !name.startsWith(GRAPH)
                 && !name.startsWith(BATCH)
                 && !name.startsWith(VALUES)
-                && !name.startsWith(ENTRIES)) {
+                && !name.startsWith(ENTRIES)
+                && !name.equals(FileCalls.NAME)) {
             return platform.loadClass(name);
         }
         boolean isFirst = name.startsWith(SHARED) && !usesSharedObjects;

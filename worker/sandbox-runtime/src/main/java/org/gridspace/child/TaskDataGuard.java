@@ -69,6 +69,21 @@ final class TaskDataGuard implements WriteHooks {
         staticFields = new StaticFieldIndex(loader, new IsUsedByTask());
     }
 
+    /** Returns whether a class is one of the program's own. Must be called with the runtime's permissions. */
+    boolean isOfProgram(Class<?> type) {
+        return program.test(type);
+    }
+
+    /** Like {@link #isOfProgram}, for a class that has not been loaded. */
+    boolean isInProgramPackage(String className) {
+        for (int dot = className.lastIndexOf('.'); dot > 0; dot = className.lastIndexOf('.', dot - 1)) {
+            if (packages.contains(className.substring(0, dot + 1))) {
+                return true;
+            }
+        }
+        return packages.contains(className.substring(0, Math.max(0, className.lastIndexOf('.'))));
+    }
+
     private final class IsUsedByTask implements Predicate<Class<?>> {
 
         @Override
@@ -104,6 +119,7 @@ final class TaskDataGuard implements WriteHooks {
     /** An untrusted process does not call {@code writeReplace} of classes outside the program. */
     @Override
     public Object replace(Object object) {
+        loader.advisor().onReturned(object);
         return object instanceof ReportingProperties properties ? properties.plainCopy() : object;
     }
 

@@ -89,13 +89,18 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         return null;
     }
 
+    @SuppressWarnings("checkstyle:IllegalCatch") // It is thrown again.
     private void invoke() throws Exception {
         OpenTaskAction opening = new OpenTaskAction();
         Object body = open(opening);
         Object value;
         try {
             value = call(body);
+        } catch (Exception | Error e) {
+            loader.advisor().explain(e);
+            throw e;
         } finally {
+            loader.advisor().onTaskEnd();
             opening.compareLibrarySettings(); // A difference may also be the cause of an exception.
         }
 

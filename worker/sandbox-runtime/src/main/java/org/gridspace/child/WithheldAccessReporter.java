@@ -7,7 +7,7 @@ import org.gridspace.travel.WarningReceiver;
 import org.gridspace.travel.WithheldNames;
 
 /**
- * Tells the program, through the task's output, that a task has asked for a resource or system property that the master
+ * Tells the program, through the task's output, that a task has asked for a resource, system property or variable that the master
  * withheld from this worker. Thread-safe.
  */
 final class WithheldAccessReporter {
@@ -84,6 +84,16 @@ final class WithheldAccessReporter {
                         .concat(" or its name does not appear in the task's own code.")
                         .concat(TRUST_OR)
                         .concat("property(\"")
+                        .concat(name)
+                        .concat("\")"));
+    }
+
+    /** Reports that a task has read an environment variable that only its program has. */
+    void variableRequested(String name) {
+        report(
+                "the environment variable \"",
+                name,
+                "\" from the sandbox. To send it to every worker, use the job option env(\""
                         .concat(name)
                         .concat("\")"));
     }

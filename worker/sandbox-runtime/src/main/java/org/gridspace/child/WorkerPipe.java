@@ -1,7 +1,10 @@
 package org.gridspace.child;
 
 import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.FileOutputStream;
+import org.gridspace.child.protocol.SandboxProcessSettings;
+import sun.misc.Unsafe;
 
 /**
  * The pipe from a sandbox process to its worker. A writer holds this object's lock while it sends a message (a frame),
@@ -11,7 +14,28 @@ final class WorkerPipe extends FileOutputStream {
     private boolean hasFrameSinceReply; // Guarded by this.
 
     WorkerPipe() {
-        super(FileDescriptor.out);
+        super(descriptor(FileDescriptor.out, SandboxProcessSettings.OUTPUT_PIPE));
+    }
+
+    /** Opens the pipe in the other direction. */
+    static FileInputStream input() {
+        return new FileInputStream(descriptor(FileDescriptor.in, SandboxProcessSettings.INPUT_PIPE));
+    }
+
+    private static FileDescriptor descriptor(FileDescriptor standard, int moved) {
+        return Boolean.getBoolean(SandboxProcessSettings.MOVED_PIPES) ? descriptor(moved) : standard;
+    }
+
+    /** Returns the object for a file descriptor that this process has open. */
+    static FileDescriptor descriptor(int number) {
+        var descriptor = new FileDescriptor();
+        try {
+            Unsafe unsafe = JdkModuleOpener.unsafe();
+            unsafe.putInt(descriptor, unsafe.objectFieldOffset(FileDescriptor.class.getDeclaredField("fd")), number);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this Java cannot open a file descriptor by its number", e);
+        }
+        return descriptor;
     }
 
     @Override

@@ -65,9 +65,6 @@ final class ProgramGridSelector implements AutoCloseable {
             } else if (!mayHaveOwnSpace(lookup.network())) {
                 return joined(lookup, onlySpace(lookup), null, err);
             }
-            if (!lookup.network().identity().isMember() && !lookup.network().insecureNetwork()) {
-                BindOptions.warnOfLocalUsers("program's space", err);
-            }
             CloseOnShutdown<TemporarySpace> own = CloseOnShutdown.of(TemporarySpace.start(network.network()));
             try {
                 own.get().awaitRegistered(network.limit().longest());

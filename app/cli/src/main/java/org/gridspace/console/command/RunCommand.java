@@ -15,6 +15,7 @@ import org.gridspace.examples.Example;
 import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.ConsoleProvider;
 import org.gridspace.grid.Grid;
+import org.gridspace.local.CommandLineAccess;
 import org.gridspace.local.console.ConsoleStay;
 import org.gridspace.local.console.LocalConsole;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,7 +43,7 @@ import picocli.CommandLine.Parameters;
                     + " Grid.connect(System.getProperty(\"gridspace.uri\")). That property refers to the"
                     + " grid given by --tracker or found on this network. If no grid is found, a"
                     + " temporary grid with two workers is started on this machine.",
-            "Options of this command other than --console are recognized anywhere in ARGS. Put -- before"
+            "The options --console, --read, --write and --unconfined count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before"
                     + " program arguments that look like these options."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
@@ -86,7 +88,30 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
                     + " after the program has ended until Enter is pressed. Default: off.")
     private boolean console;
 
-    /** Leaves {@code --console} after the name of a user's program to that program, as earlier releases did. */
+    @Option(
+            names = "--read",
+            paramLabel = "DIR",
+            preprocessor = BeforeProgramOnly.class,
+            description =
+                    "Let the tasks of a grid that the program starts read this folder or file. May be repeated. Default: only the working directory.")
+    private List<Path> read = new ArrayList<>();
+
+    @Option(
+            names = "--write",
+            paramLabel = "DIR",
+            preprocessor = BeforeProgramOnly.class,
+            description =
+                    "Let those tasks read and change this folder or file. A missing folder is created. May be repeated. Default: none.")
+    private List<Path> write = new ArrayList<>();
+
+    @Option(
+            names = "--unconfined",
+            preprocessor = BeforeProgramOnly.class,
+            description =
+                    "Run those tasks without a sandbox, with your files, environment, network and programs. Default: off.")
+    private boolean unconfined;
+
+    /** Leaves an option after the name of a user's program to that program, as earlier releases did. */
     static final class BeforeProgramOnly implements IParameterPreprocessor {
         @Override
         public boolean preprocess(Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
@@ -94,7 +119,9 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
             if (program == null || Example.find(program).isPresent()) {
                 return false;
             }
-            rest.push(ESCAPE + CONSOLE + ("=".equals(info.get("separator")) ? "=" + rest.pop() : ""));
+            rest.push(ESCAPE
+                    + ((OptionSpec) option).longestName()
+                    + ("=".equals(info.get("separator")) ? "=" + rest.pop() : ""));
             return true;
         }
     }
@@ -110,7 +137,19 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         if (UsageErrors.validate(LocalConsole::requestedPort) == ConsoleProvider.NO_PORT && console) {
             System.setProperty(LocalConsole.PROPERTY, "true"); // for the program's own call to Grid.local
         }
-        return detach ? detach() : run();
+        if (detach) {
+            return detach();
+        }
+        CommandLineAccess access = CommandLineAccess.install(read, write, unconfined);
+        try {
+            return run();
+        } finally {
+            if (access.isUnused()) {
+                err().println(
+                                "gridspace run: --read, --write and --unconfined had no effect, because the program has started no grid of its own; on another grid, each worker's policy decides");
+                err().flush();
+            }
+        }
     }
 
     /**

@@ -138,7 +138,7 @@ class HandmadeGridIT {
             List<ProcessHandle> children = service.descendants();
             service.signal("TERM");
             assertThat(service.awaitExit(Duration.ofSeconds(5))).isEqualTo(143);
-            assertThat(service.err()).isEmpty();
+            assertThat(service.err()).hasSizeLessThan(2).allMatch(line -> line.contains("has no credentials"));
             await().atMost(Duration.ofSeconds(2)).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
         }
     }
@@ -174,8 +174,8 @@ class HandmadeGridIT {
     void space_nameTaken_endsWithFiveAndNamesTheHolder() throws Exception {
         Launched second = gridspace("space", "render");
         assertThat(second.process().exitValue()).isEqualTo(5);
-        assertThat(second.err()).hasSize(1);
-        assertThat(second.err().get(0)).startsWith("gridspace space: ").contains("render", grid.spaceAddress());
+        assertThat(second.err()).hasSize(2).first().asString().contains("has no credentials");
+        assertThat(second.err().get(1)).startsWith("gridspace space: ").contains("render", grid.spaceAddress());
     }
 
     @Test

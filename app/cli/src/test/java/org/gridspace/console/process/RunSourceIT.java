@@ -51,6 +51,29 @@ class RunSourceIT {
     }
 
     @Test
+    void run_accessOptions_countOnlyBeforeTheProgram() throws Exception {
+        Files.writeString(folder.resolve("Save.java"), """
+                import java.nio.file.*;
+                class Save {
+                    public static void main(String[] args) throws Exception {
+                        try (var grid = org.gridspace.grid.Grid.local(1); var pool = grid.executor("save")) {
+                            String text = String.join(" ", args);
+                            pool.submit(() -> Files.writeString(Path.of("out/args.txt"), text)).get();
+                        }
+                    }
+                }
+                """);
+
+        try (Launched run = Launched.gridspaceIn(
+                folder, List.of(), "run", "--write", "out", "Save.java", "--write", "x", "--read=y", "--unconfined")) {
+            assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isZero();
+            assertThat(run.err()).isEmpty();
+        }
+        assertThat(folder.resolve("out/args.txt")).hasContent("--write x --read=y --unconfined");
+        assertThat(folder.resolve("x")).doesNotExist();
+    }
+
+    @Test
     void run_compactSourceFile_runsOnJava25WithAHintAndNoWarning() throws Exception {
         Path jdk = NewestJdkIT.newestJdk();
         assumeTrue(Jdk.at(jdk).orElseThrow().feature() >= 25, "JDK 25 is not installed");

@@ -18,7 +18,7 @@ public final class Isolation {
     private static void print(Grid grid) throws Exception {
         try (grid;
                 GridExecutor pool = grid.executor("isolation")) {
-            System.out.println(pool.submit(() -> "isolated " + !Files.exists(Path.of("/etc/passwd")))
+            System.out.println(pool.submit(() -> "isolated " + !Files.exists(Path.of("/proc/self/status")))
                     .get());
         }
     }

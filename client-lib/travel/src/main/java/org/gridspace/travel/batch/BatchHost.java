@@ -20,6 +20,9 @@ public interface BatchHost {
         return sizes.add(result);
     }
 
+    /** Receives the failure of an element, to which it may add advice. */
+    default void onFailure(Throwable failure) {}
+
     /** Gives the next element the full limit for output. Returns false if the batch has printed too much for that. */
     default boolean renewOutputLimit() {
         return true;

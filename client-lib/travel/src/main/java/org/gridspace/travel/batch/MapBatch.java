@@ -95,6 +95,7 @@ public final class MapBatch implements Callable<@Nullable Object> {
                 if (!has(CATCHES)) {
                     throw e;
                 }
+                host.onFailure(e);
                 output.addFailure(e);
                 if (!has(CONTINUES) || e instanceof InterruptedException) {
                     break;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.child.image.SandboxImage;
+import org.gridspace.policy.Confinement;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.Resource;
@@ -44,6 +45,7 @@ final class BubblewrapArgs {
             "/etc/ssl/certs",
             "/etc/pki/ca-trust/extracted",
             "/etc/crypto-policies",
+            "/usr/share/crypto-policies",
             "/var/cache/fontconfig",
             "/proc/cpuinfo",
             "/proc/meminfo",
@@ -70,9 +72,19 @@ final class BubblewrapArgs {
             SandboxProfile profile, TaskNetwork network, SandboxImage image, Path bwrap, Path prlimit, Path inputs)
             throws IOException, PolicyProblem {
         List<String> command = new ArrayList<>(List.of(bwrap.toString()));
-        command.addAll(List.of("--unshare-user", "--unshare-all", "--disable-userns", "--die-with-parent"));
-        command.addAll(List.of("--new-session", "--clearenv", "--cap-drop", "ALL"));
-        command.addAll(List.of("--hostname", TaskNetwork.HOSTNAME, "--uid", NOBODY, "--gid", NOBODY));
+        command.addAll(List.of("--die-with-parent", "--new-session", "--clearenv", "--cap-drop", "ALL"));
+        if (profile.confinement() == Confinement.SANDBOX_AS_ROOT
+                && SystemTools.isRoot()
+                && SystemTools.hasCapabilities(SystemTools.CAP_SYS_ADMIN)) {
+            // As in a container: in a user namespace, root could not use the granted paths of other users.
+            command.addAll(List.of(
+                    "--unshare-ipc", "--unshare-pid", "--unshare-net", "--unshare-uts", "--unshare-cgroup-try"));
+            command.addAll(List.of("--cap-add", "CAP_DAC_OVERRIDE"));
+        } else {
+            command.addAll(
+                    List.of("--unshare-user", "--unshare-all", "--disable-userns", "--uid", NOBODY, "--gid", NOBODY));
+        }
+        command.addAll(List.of("--hostname", TaskNetwork.HOSTNAME));
         command.addAll(system());
         bind(command, prlimit);
         command.addAll(java(image.jdk()));

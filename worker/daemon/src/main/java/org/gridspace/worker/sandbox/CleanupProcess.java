@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.disk.Os;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The operating system alone is not enough: bubblewrap requests the parent-death signal only after creating its
  * inner process, and if bubblewrap is killed before it lets the inner process continue, the inner process waits
- * forever. Systems other than Linux have no helper: there, sandbox processes exit when their pipe closes, and the next
+ * forever. Systems other than Linux, and those without a shell, have no helper: there, sandbox processes exit when their pipe closes, and the next
  * sandbox deletes the directory.
  */
 final class CleanupProcess implements AutoCloseable {
@@ -65,7 +64,7 @@ final class CleanupProcess implements AutoCloseable {
 
     /** Starts the cleanup process unless it is running. */
     synchronized void ensureRunning() throws IOException {
-        if (closed || !Os.isLinux() || process != null && process.isAlive()) {
+        if (closed || !SystemTools.hasShell() || process != null && process.isAlive()) {
             return;
         }
         if (process != null) {
@@ -76,7 +75,7 @@ final class CleanupProcess implements AutoCloseable {
         String name = name();
         List<String> command = new ArrayList<>();
         SystemTools.find("setsid").ifPresent(setsid -> command.add(setsid.toString()));
-        command.addAll(List.of("/bin/sh", "-c", script, "gridspace-guardian"));
+        command.addAll(List.of(SystemTools.SHELL, "-c", script, "gridspace-guardian"));
         command.addAll(List.of(String.valueOf(folder.getParent()), name.substring(1)));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(Path.of("/").toFile())

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.disk.Os;
@@ -43,7 +44,9 @@ final class DelegatedCgroup {
 
     /** Takes over the control group of this process, or returns empty if it has not been delegated. */
     static Optional<DelegatedCgroup> claim() {
-        return Os.isLinux() ? claim(Path.of("/proc/self/cgroup"), Path.of("/sys/fs/cgroup")) : Optional.empty();
+        return Os.isLinux()
+                ? claim(Path.of("/proc/self/cgroup"), Path.of("/sys/fs/cgroup"), DelegatedCgroup::userManagerDelegates)
+                : Optional.empty();
     }
 
     /**
@@ -51,15 +54,17 @@ final class DelegatedCgroup {
      *
      * @param membership the file that names the groups of this process
      * @param mount the mount point of the unified hierarchy
+     * @param isUserUnitDelegated asks the user's service manager about a unit, because only the system's marks its groups
      */
-    static Optional<DelegatedCgroup> claim(Path membership, Path mount) {
+    static Optional<DelegatedCgroup> claim(Path membership, Path mount, Predicate<String> isUserUnitDelegated) {
         try {
             Optional<Path> own = Files.readAllLines(membership).stream()
                     .filter(line -> line.startsWith("0::/"))
                     .map(line -> mount.resolve(line.substring("0::/".length())))
                     .map(group -> group.endsWith(WORKER) ? group.getParent() : group)
                     .findFirst();
-            if (own.isPresent() && isDelegated(own.get()) && moveOut(own.get())) {
+            if (own.isPresent() && isExclusive(own.get()) && isDelegated(own.get(), isUserUnitDelegated)) {
+                moveOut(own.get());
                 Files.writeString(own.get().resolve("cgroup.subtree_control"), "+memory");
                 return Optional.of(new DelegatedCgroup(own.get()));
             }
@@ -69,31 +74,46 @@ final class DelegatedCgroup {
         return Optional.empty();
     }
 
-    private static boolean isDelegated(Path group) throws IOException {
+    private static boolean isDelegated(Path group, Predicate<String> isUserUnitDelegated) throws IOException {
         Path controllers = group.resolve("cgroup.controllers");
         if (!Files.exists(controllers)
                 || !List.of(Files.readString(controllers).strip().split(" ")).contains("memory")) {
             return false;
+        }
+        if (group.toString().matches(".*/user@\\d+\\.service/.+")) {
+            return isUserUnitDelegated.test(String.valueOf(group.getFileName()));
         }
         var attributes = Files.getFileAttributeView(group, UserDefinedFileAttributeView.class);
         ByteBuffer value = ByteBuffer.allocate(8);
         return attributes != null && attributes.read("delegate", value) == 1 && value.get(0) == '1';
     }
 
-    /** Moves this process and its descendants into the worker's group. Returns false if the group has other members. */
-    private static boolean moveOut(Path group) throws IOException {
-        List<Long> members = Files.readAllLines(group.resolve(PROCESSES)).stream()
+    private static boolean userManagerDelegates(String unit) {
+        return SystemTools.find("systemctl")
+                .map(tool -> SystemTools.outputOf(tool, "--user", "show", "--property=Delegate", "--", unit))
+                .filter(answer -> answer.strip().equals("Delegate=yes"))
+                .isPresent();
+    }
+
+    /** Returns whether a group has no members other than this process and its descendants. */
+    private static boolean isExclusive(Path group) throws IOException {
+        List<Long> members = members(group);
+        Set<Long> own = withDescendants(ProcessHandle.current()).collect(Collectors.toSet());
+        return members.stream().noneMatch(pid -> !own.contains(pid) && isAlive(pid));
+    }
+
+    private static List<Long> members(Path group) throws IOException {
+        return Files.readAllLines(group.resolve(PROCESSES)).stream()
                 .map(Long::valueOf)
                 .toList();
-        Set<Long> own = withDescendants(ProcessHandle.current()).collect(Collectors.toSet());
-        if (members.stream().anyMatch(pid -> !own.contains(pid) && isAlive(pid))) {
-            return false;
-        }
+    }
+
+    /** Moves the members of a group into the worker's group. */
+    private static void moveOut(Path group) throws IOException {
         Path worker = Files.createDirectories(group.resolve(WORKER));
-        for (long pid : members) {
+        for (long pid : members(group)) {
             move(pid, worker);
         }
-        return true;
     }
 
     private static boolean isAlive(long pid) {

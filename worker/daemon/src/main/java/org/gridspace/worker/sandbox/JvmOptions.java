@@ -1,6 +1,8 @@
 package org.gridspace.worker.sandbox;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +13,7 @@ import org.gridspace.child.image.SandboxImage;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.common.JvmArguments;
+import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.Os;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
@@ -29,15 +32,25 @@ final class JvmOptions {
     /** A later option does not override one of these, because the JVM refuses to start with two collectors. */
     private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(G1|Z|Shenandoah|Parallel|Epsilon)GC");
 
+    /** The options with which an operator or a program lays out the heap itself. */
+    private static final Pattern GENERATIONS =
+            Pattern.compile("-Xm[sn].*|-XX:((Max)?NewSize|NewRatio|(Initial|Min)HeapSize)=.*");
+
+    private static final long INITIAL_GENERATION_BYTES = 96L << 20;
+    private static final long MAX_YOUNG_BYTES = 1L << 30;
+
     private JvmOptions() {}
 
     /** Returns the options that are the same for all processes of a sandbox. */
     static List<String> of(
-            SandboxProfile profile, TaskNetwork network, SandboxImage image, SandboxLevel level, int java) {
+            SandboxProfile profile, TaskNetwork network, SandboxImage image, SandboxLevel level, Path startDirectory)
+            throws IOException {
+        int java = image.feature();
         long metaspace = profile.limit(Resource.METASPACE);
         List<String> options = new ArrayList<>(operatorsOptions()); // first, so later options win
         options.addAll(List.of(
-                "-Xmx" + profile.limit(Resource.MEMORY),
+                // A JVM in a sandbox cannot see the quota of its container.
+                "-XX:ActiveProcessorCount=" + ControlGroup.availableProcessors(),
                 "-XX:MaxDirectMemorySize=" + profile.limit(Resource.DIRECT_MEMORY),
                 "-XX:MaxMetaspaceSize=" + metaspace,
                 "-XX:CompressedClassSpaceSize=" + Math.min(metaspace / 3 * 2, 3L << 30),
@@ -58,13 +71,11 @@ final class JvmOptions {
                 "-XX:+DisplayVMOutputToStderr",
                 "-Xlog:disable",
                 "-Xlog:all=error:stderr"));
-        if (localOptions().stream().noneMatch(COLLECTOR.asMatchPredicate())) {
-            options.add("-XX:+UseSerialGC");
-        }
+        options.addAll(heap(profile.limit(Resource.MEMORY)));
         if (localOptions().stream().anyMatch(JvmArguments::setsAssertions)) {
             options.add("-D" + SandboxProcessSettings.OWN_ASSERTIONS + "=true");
         }
-        boolean isAtHome = startDirectory(profile, image).equals(image.home());
+        boolean isAtHome = startDirectory.equals(image.home());
         if (image.archived() && isAtHome) {
             options.add("-XX:SharedArchiveFile=" + SandboxImage.ARCHIVE);
             if (level.isolated()) { // relocation would make each process copy the archive (14 MB, 40 ms)
@@ -76,16 +87,49 @@ final class JvmOptions {
         if (profile.directory() != null && isAtHome) {
             options.add("-D" + SandboxProcessSettings.DIRECTORY + "=" + profile.directory());
         }
+        if (level.isolated()) {
+            options.add("-D" + SandboxProcessSettings.ISOLATED + "=true");
+        } else if (profile.isUnconfined()) {
+            options.add("-D" + SandboxProcessSettings.UNCONFINED + "=true");
+            Stream.of("java.io.tmpdir", "user.home")
+                    .forEach(name -> options.add("-D" + name + "=" + System.getProperty(name)));
+        }
         options.addAll(List.of(
                 "-Dfile.encoding=UTF-8",
                 "-Duser.timezone=UTC",
                 "-Duser.language=en",
-                "-Duser.name=sandbox",
+                "-Duser.name=" + (profile.isUnconfined() ? System.getProperty("user.name") : "sandbox"),
                 "-Djava.awt.headless=true",
                 "-Djava.util.logging.SimpleFormatter.format=" + LOG_LINE,
                 "-cp",
                 isAtHome ? image.classPath() : image.childJar() + File.pathSeparator + image.codecJar()));
         return options;
+    }
+
+    /**
+     * Returns the options for the heap. With the serial collector, an array must fit into the old generation, so that has
+     * the size of the whole limit. The initial sizes are fixed, because the JVM's depend on the machine and on its version.
+     */
+    private static List<String> heap(long limit) {
+        if (localOptions().stream().anyMatch(COLLECTOR.asMatchPredicate())) {
+            return List.of("-Xmx" + limit);
+        } else if (Stream.concat(operatorsOptions().stream(), localOptions().stream())
+                .anyMatch(GENERATIONS.asMatchPredicate())) {
+            return List.of("-XX:+UseSerialGC", "-Xmx" + limit);
+        }
+        long young = youngBytes(limit);
+        long initialYoung = Math.min(young, INITIAL_GENERATION_BYTES);
+        return List.of(
+                "-XX:+UseSerialGC",
+                "-Xmx" + (limit + young),
+                "-Xms" + (initialYoung + Math.min(limit, INITIAL_GENERATION_BYTES)),
+                "-XX:NewSize=" + initialYoung,
+                "-XX:MaxNewSize=" + young);
+    }
+
+    /** Returns the size of the young generation, which a process has in addition to its limit on the heap. */
+    static long youngBytes(long limit) {
+        return Math.min(limit / 8, MAX_YOUNG_BYTES) >> 20 << 20;
     }
 
     /** Returns the options in {@link #PROPERTY}, except for those that select a garbage collector. */
@@ -110,12 +154,30 @@ final class JvmOptions {
 
     /**
      * Returns the directory in which a sandbox process starts. This is normally the image's directory, because the
-     * class archive refers to its jars by relative paths. Only on Linux can the process then change to the tasks'
-     * working directory; on other systems it starts there and does not use the archive.
+     * class archive refers to its jars by relative paths. The process then changes to the tasks' working directory with a library that it
+     * writes to its scratch directory. Where that is not possible, it starts in the working directory and does not use the
+     * archive.
+     *
+     * @param folder the directory that holds the scratch directories of processes without OS isolation
      */
-    static Path startDirectory(SandboxProfile profile, SandboxImage image) {
+    static Path startDirectory(SandboxProfile profile, SandboxImage image, SandboxLevel level, Path folder)
+            throws IOException {
         Path tasks = profile.directory();
-        return tasks == null || Os.isLinux() ? image.home() : tasks;
+        return tasks == null || level.isolated() || Os.isLinux() && profile.scratch() && allowsLibraries(folder)
+                ? image.home()
+                : tasks;
+    }
+
+    /** A file system that is mounted {@code noexec} does not. */
+    private static boolean allowsLibraries(Path folder) throws IOException {
+        Path probe = Files.createTempFile(folder, "executable-", "", Os.mode(folder, "rwx------"));
+        try {
+            return Files.isExecutable(probe);
+} catch (SecurityException e) { // the worker's own policy does not let it ask
+return true;
+} finally {
+            Files.delete(probe);
+        }
     }
 
     /**

@@ -1,6 +1,10 @@
 package org.gridspace.worker.sandbox;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -37,6 +41,14 @@ final class KernelLimits {
 
     private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4}).*");
 
+    private static final String OWN_LIMITS = readOwnLimits();
+    private static final String CORE = "Max core file size";
+    private static final String FILES = "Max open files";
+    private static final String FILE_SIZE = "Max file size";
+    private static final String DATA = "Max data size";
+    private static final String ADDRESSES = "Max address space";
+    private static final String CPU = "Max cpu time";
+
     private final SandboxProfile profile;
 
     KernelLimits(SandboxProfile profile) {
@@ -49,6 +61,7 @@ final class KernelLimits {
      */
     long memory() {
         return profile.limit(Resource.MEMORY)
+                + JvmOptions.youngBytes(profile.limit(Resource.MEMORY))
                 + profile.limit(Resource.DIRECT_MEMORY)
                 + profile.limit(Resource.METASPACE)
                 + profile.limit(Resource.NATIVE_MEMORY)
@@ -110,19 +123,35 @@ final class KernelLimits {
      * {@code /proc/PID/limits}.
      */
     Map<String, Long> expectedLimits() {
-        return Map.of(
-                "Max core file size",
+        Map<String, Long> limits = new HashMap<>(Map.of(
+                CORE,
                 0L,
-                "Max open files",
+                FILES,
                 OPEN_FILES,
-                "Max file size",
+                FILE_SIZE,
                 profile.limit(Resource.FILE_SIZE),
-                "Max data size",
+                DATA,
                 data(),
-                "Max address space",
+                ADDRESSES,
                 addresses(),
-                "Max cpu time",
-                cpuSeconds());
+                CPU,
+                cpuSeconds()));
+        limits.replaceAll(KernelLimits::atMostHard);
+        return limits;
+    }
+
+    /** No process can raise its hard limits, which shared servers and batch jobs set. */
+    private static long atMostHard(String name, long wanted) {
+        Matcher hard = Pattern.compile(name + " +\\S+ +(\\d{1,18}) ").matcher(OWN_LIMITS);
+        return hard.find() ? Math.min(wanted, Long.parseLong(hard.group(1))) : wanted;
+    }
+
+    private static String readOwnLimits() {
+        try {
+            return Files.readString(Path.of("/proc/self/limits"));
+        } catch (IOException | SecurityException e) {
+            return ""; // not Linux
+        }
     }
 
     /**
@@ -131,15 +160,16 @@ final class KernelLimits {
      * @param countsApart whether the number of processes can be limited, see {@link #countsApart}
      */
     List<String> options(boolean countsApart) {
-        List<String> limits = new ArrayList<>();
-        limits.add("--core=0");
-        limits.add("--nofile=" + OPEN_FILES);
-        limits.add("--fsize=" + profile.limit(Resource.FILE_SIZE));
-        limits.add("--data=" + data());
-        limits.add("--as=" + addresses());
-        limits.add("--cpu=" + cpuSeconds() + ":" + (cpuSeconds() + CPU_GRACE_SECONDS));
+        Map<String, Long> expected = expectedLimits();
+        List<String> limits = new ArrayList<>(List.of(
+                "--core=0",
+                "--nofile=" + expected.get(FILES),
+                "--fsize=" + expected.get(FILE_SIZE),
+                "--data=" + expected.get(DATA),
+                "--as=" + expected.get(ADDRESSES),
+                "--cpu=" + expected.get(CPU) + ":" + atMostHard(CPU, cpuSeconds() + CPU_GRACE_SECONDS)));
         if (countsApart) {
-            limits.add("--nproc=" + (profile.limit(Resource.THREADS) + JVM_THREADS));
+            limits.add("--nproc=" + atMostHard("Max processes", profile.limit(Resource.THREADS) + JVM_THREADS));
         }
         return limits;
     }

@@ -5,12 +5,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.child.ChildMain;
 import org.gridspace.child.image.SandboxImage;
+import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.disk.Os;
+import org.gridspace.policy.Confinement;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * Builds the command line that starts a sandbox process at one sandbox level. Thread-safe; the only mutable state is
  * the next user ID.
  *
- * <p>From outermost to innermost, the command consists of: a shell that opens the system call filter for bubblewrap;
+ * <p>From outermost to innermost, the command consists of: a shell that moves the pipes and opens the system call filter for bubblewrap;
  * {@code setpriv}, which assigns a unique user ID if the worker is root; bubblewrap; {@code prlimit}, which runs inside
  * so that it counts only the sandbox's processes; and the JVM.
  *
- * <p>At the levels without bubblewrap there is no shell either, and {@code setpriv} makes the process die with its
+ * <p>At the levels without bubblewrap, {@code setpriv} makes the process die with its
  * parent. With bubblewrap, {@code setpriv} must not request the parent-death signal: if bubblewrap were killed before
  * it lets its inner process continue, that process would wait forever. Bubblewrap requests the parent-death signal
  * itself at the right time.
@@ -36,7 +39,9 @@ final class LaunchPlan {
     private final KernelLimits limits;
     private final Path directory;
     private final SandboxLevel level;
+    private final boolean isConfined;
     private final boolean dropsRoot;
+    private final @Nullable Path filter;
     private final List<String> namespaces;
     private final @Nullable Path setpriv;
     private final int java;
@@ -50,20 +55,24 @@ final class LaunchPlan {
             SandboxProfile profile,
             TaskNetwork network,
             SandboxImage image,
-            List<String> namespaces)
+            List<String> namespaces,
+            @Nullable Path filter)
             throws IOException {
+        this.filter = filter;
         this.limits = new KernelLimits(profile);
-        this.directory = JvmOptions.startDirectory(profile, image);
+        this.isConfined = !profile.isUnconfined();
+        this.directory = JvmOptions.startDirectory(
+                profile, image, level, network.hostsFile().resolveSibling(""));
         this.level = level;
         this.java = image.feature();
         this.program = Os.java(level.isolated() ? BubblewrapArgs.jdkPathInSandbox(image.jdk()) : image.jdk());
-        this.jvmOptions = JvmOptions.of(profile, network, image, level, java);
-        this.dropsRoot = dropsRoot();
+        this.jvmOptions = JvmOptions.of(profile, network, image, level, directory);
+        this.dropsRoot = profile.confinement() == Confinement.SANDBOX && dropsRoot();
         this.namespaces = List.copyOf(namespaces);
         this.setpriv = SystemTools.setpriv().orElse(null);
     }
 
-    /** Returns whether this process is root and runs sandbox processes under other user IDs. */
+    /** Returns whether this process is root and, unless a program decides otherwise, runs tasks as other users. */
     static boolean dropsRoot() {
         return SystemTools.isRoot() && SystemTools.isMapped(SHARED_USER);
     }
@@ -71,7 +80,7 @@ final class LaunchPlan {
     /** Creates a plan without bubblewrap. */
     static LaunchPlan bare(SandboxLevel level, SandboxProfile profile, TaskNetwork network, SandboxImage image)
             throws IOException {
-        LaunchPlan plan = new LaunchPlan(level, profile, network, image, List.of());
+        LaunchPlan plan = new LaunchPlan(level, profile, network, image, List.of(), null);
         if (plan.dropsRoot && plan.setpriv == null) {
             throw new SandboxUnavailableException(
                     SystemTools.withoutSetpriv() + ": without it, sandbox processes would run as root");
@@ -103,10 +112,9 @@ final class LaunchPlan {
                 command.remove("--disable-userns"); // needs a writable /proc/sys; the filter also blocks this
             }
             command.addAll(List.of("--seccomp", "3"));
-            command.addAll(0, List.of("/bin/sh", "-c", "exec \"$@\" 3<\"$0\"", filter.toString()));
         }
         command.addAll(List.of("--remount-ro", "/", "--"));
-        return new LaunchPlan(level, profile, network, image, command);
+        return new LaunchPlan(level, profile, network, image, command, filter);
     }
 
     /** Reports all missing tools at once, so that the user does not have to restart the worker for each one. */
@@ -119,6 +127,9 @@ final class LaunchPlan {
             missing.add("prlimit is not installed (" + OsPackage.UTIL_LINUX.command() + ")");
         } else if (SystemTools.setpriv().isEmpty()) {
             missing.add(SystemTools.withoutSetpriv());
+        }
+        if (!SystemTools.hasShell()) {
+            missing.add(SystemTools.SHELL + " is missing");
         }
         if (measuresScratch && SystemTools.find("stat").isEmpty()) {
             missing.add("stat is not installed (" + OsPackage.COREUTILS.command() + ")");
@@ -152,11 +163,14 @@ final class LaunchPlan {
      */
     List<String> command(String mark, int user, Path scratch, List<String> jobOptions) {
         List<String> command = new ArrayList<>();
-        int bubblewrap = namespaces.indexOf("--unshare-user") - 1;
-        int shell = Math.max(bubblewrap, 0);
-        command.addAll(namespaces.subList(0, shell));
+        if (SystemTools.hasShell()) {
+            command.addAll(List.of(SystemTools.SHELL, "-c", script(), filter == null ? "sh" : filter.toString()));
+        }
         if (setpriv != null) {
-            command.addAll(List.of(setpriv.toString(), "--no-new-privs"));
+            command.add(setpriv.toString());
+            if (isConfined) {
+                command.add("--no-new-privs");
+            }
             if (!level.isolated()) {
                 command.addAll(List.of("--pdeathsig", "KILL"));
             }
@@ -166,8 +180,8 @@ final class LaunchPlan {
                 command.add("--inh-caps=-all");
             }
         }
-        command.addAll(namespaces.subList(shell, namespaces.size()));
-        SystemTools.find("prlimit").ifPresent(prlimit -> {
+        command.addAll(namespaces);
+        prlimit().ifPresent(prlimit -> {
             command.add(prlimit.toString());
             command.addAll(limits.options(
                     KernelLimits.countsApart(dropsRoot, level.isolated(), System.getProperty("os.version"))));
@@ -178,9 +192,31 @@ final class LaunchPlan {
         command.addAll(jvmOptions);
         command.addAll(jobOptions);
         command.addAll(JvmOptions.localOptions());
-        command.addAll(JvmOptions.scratchOptions(scratch));
+        if (isConfined) {
+            command.addAll(JvmOptions.scratchOptions(scratch));
+        }
+        if (SystemTools.hasShell()) {
+            command.add("-D" + SandboxProcessSettings.MOVED_PIPES + "=true");
+        }
         command.add(ChildMain.class.getName());
         return command;
+    }
+
+    /** The standard streams are freed for native code, JVM agents and other programs, which know nothing of the protocol. */
+    private String script() {
+        return (isConfined ? "unset PWD OLDPWD SHLVL; " : "")
+                + "exec \"$@\" " + SandboxProcessSettings.INPUT_PIPE + "<&0 " + SandboxProcessSettings.OUTPUT_PIPE
+                + ">&1 </dev/null >&2"
+                + (filter == null ? "" : " 3<\"$0\"");
+    }
+
+    private Optional<Path> prlimit() {
+        return isConfined ? SystemTools.find("prlimit") : Optional.empty();
+    }
+
+    /** Returns whether processes get user IDs of their own. */
+    boolean switchesUser() {
+        return dropsRoot;
     }
 
     /** Returns an unused user ID, or the ID of {@code nobody} in a container that maps only a few IDs. */
@@ -198,6 +234,6 @@ final class LaunchPlan {
      * {@code /proc/PID/limits}.
      */
     Map<String, Long> expectedLimits() {
-        return SystemTools.find("prlimit").isEmpty() ? Map.of() : limits.expectedLimits();
+        return prlimit().isEmpty() ? Map.of() : limits.expectedLimits();
     }
 }

@@ -37,15 +37,19 @@ final class ProcessStarter implements AutoCloseable {
             Executors.newSingleThreadExecutor(DaemonThreads.named("gridspace-sandbox-start"));
 
     /**
-     * Starts a program with an environment that specifies only the encoding of file names. An interrupt is deferred
+     * Starts a program. An interrupt is deferred
      * until the process has started, because returning early would leak the process.
+     *
+     * @param keepsEnvironment if false, the environment specifies only the encoding of file names
      */
-    Process start(Path folder, List<String> command) throws IOException {
+    Process start(Path folder, List<String> command, boolean keepsEnvironment) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-        builder.environment()
-                .keySet()
-                .removeIf(name -> Os.isLinux() || !NEEDED_ELSEWHERE.contains(name.toUpperCase(Locale.ROOT)));
-        builder.environment().put(LOCALE, UNICODE);
+        if (!keepsEnvironment) {
+            builder.environment()
+                    .keySet()
+                    .removeIf(name -> Os.isLinux() || !NEEDED_ELSEWHERE.contains(name.toUpperCase(Locale.ROOT)));
+            builder.environment().put(LOCALE, UNICODE);
+        }
         boolean interrupted = false;
         try {
             Future<Process> starting = thread.submit(builder::start);

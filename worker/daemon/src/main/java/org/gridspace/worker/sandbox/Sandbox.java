@@ -138,7 +138,7 @@ public final class Sandbox implements AutoCloseable {
                 config.demanded(),
                 times,
                 image,
-                SandboxResources.open(null, config.keepsInputs(), config.priority(), cgroup),
+                SandboxResources.open(profile, null, config.keepsInputs(), config.priority(), cgroup),
                 processBytes ->
                         SandboxCapacity.of(config.slots(), config.maxChildren(), processBytes, config.memory()));
     }
@@ -158,7 +158,8 @@ public final class Sandbox implements AutoCloseable {
                 level,
                 SpareProcessTimeouts.STANDARD,
                 image,
-                SandboxResources.open(resources.inputsOwner(), false, resources.priority(), resources.cgroup()),
+                SandboxResources.open(
+                        profile, resources.inputsOwner(), false, resources.priority(), resources.cgroup()),
                 processBytes -> new SandboxCapacity(capacity.children(), 0, processBytes));
     }
 

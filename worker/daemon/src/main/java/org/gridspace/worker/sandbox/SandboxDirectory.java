@@ -59,10 +59,12 @@ final class SandboxDirectory implements AutoCloseable {
     /**
      * Chooses an unpredictable name for a new directory without creating it. Also deletes the directories of workers
      * that no longer exist.
+     *
+     * @param granted the paths that tasks can see
      */
-    static SandboxDirectory planned() throws IOException {
+    static SandboxDirectory planned(List<Path> granted) throws IOException {
         var probe = new FileSystemProbe();
-        Path temporary = SandboxLocation.choose(probe);
+        Path temporary = SandboxLocation.choose(granted, probe);
         removeAbandoned(temporary, probe);
         String self = Long.toString(ProcessHandle.current().pid());
         String random = Long.toUnsignedString(RANDOM.nextLong());

@@ -2,6 +2,7 @@ package org.gridspace.worker.sandbox;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -23,6 +24,14 @@ import org.jspecify.annotations.Nullable;
  * what the machine lacks for the stronger levels. Confined to one thread.
  */
 final class SandboxLevelDetector {
+    private static final int ATTEMPTS = 3;
+
+    /** The exit code of a process that has received {@code SIGKILL}. */
+    private static final int KILLED = 128 + 9;
+
+    /** A probe that is killed after this time has met one of the worker's timeouts. */
+    private static final Duration SLOW = Duration.ofSeconds(10);
+
     private final SandboxProfile profile;
     private final TaskNetwork network;
     private final SandboxImage image;
@@ -80,15 +89,39 @@ final class SandboxLevelDetector {
     }
 
     /**
-     * Probes a level with a new process, and returns that process if it can go on to serve a job.
+     * Probes a level with a new process, and returns that process if it can go on to serve a job. A process that was killed, as after a timeout, shows nothing about the level.
      *
      * @throws SandboxUnavailableException if the level does not work
      */
-    private @Nullable SandboxProcess probe(LaunchPlan plan) throws SandboxUnavailableException, InterruptedException {
+    private @Nullable SandboxProcess probe(LaunchPlan plan) throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return probeOnce(plan);
+            } catch (SandboxProcessDiedException e) {
+                boolean wasKilled = e.exitCode() == KILLED || e.exitCode() < 0;
+                if (attempt < ATTEMPTS
+                        && (wasKilled || e.lastOutput().toString().contains("temporarily unavailable"))) {
+                    continue;
+                } else if (wasKilled && e.ran().compareTo(SLOW) > 0) {
+                    throw new IOException("this machine is too busy to verify the sandbox: " + e.getMessage(), e);
+                }
+                throw new SandboxUnavailableException(
+                        wasKilled
+                                ? "the sandbox probe failed: " + e.getMessage()
+                                : SandboxProber.explain(plan.level(), new IOException(e.getMessage(), e)));
+            }
+        }
+    }
+
+    private @Nullable SandboxProcess probeOnce(LaunchPlan plan)
+            throws SandboxUnavailableException, SandboxProcessDiedException, InterruptedException {
         SandboxProcess process;
         try {
             process = resources.factory(plan, context, ProcessPriority.USUAL).create();
         } catch (IOException e) {
+            if (e.getCause() instanceof SandboxProcessDiedException died) {
+                throw died;
+            }
             throw new SandboxUnavailableException(SandboxProber.explain(plan.level(), e));
         }
         boolean isKept = false;
@@ -99,17 +132,23 @@ final class SandboxLevelDetector {
                 throw new SandboxUnavailableException(problem.get());
             }
             // A security manager counts what the probe has done, and the probe runs at the usual priority.
-            if (plan.level().guard(profile) == SecurityMode.NONE && resources.priority() == ProcessPriority.USUAL) {
-                process.unloadProbe();
-                isKept = true;
-            }
+            isKept = plan.level().guard(profile) == SecurityMode.NONE
+                    && resources.priority() == ProcessPriority.USUAL
+                    && unloadProbe(process);
             return isKept ? process : null;
-        } catch (SandboxProcessDiedException e) { // the level works, and the first job gets a new process
-            return null;
         } finally {
             if (!isKept) {
                 process.close();
             }
+        }
+    }
+
+    private static boolean unloadProbe(SandboxProcess process) {
+        try {
+            process.unloadProbe();
+            return true;
+        } catch (SandboxProcessDiedException e) { // the level works, and the first job gets a new process
+            return false;
         }
     }
 

@@ -24,12 +24,22 @@ public final class SandboxLocation {
         return !LaunchPlan.dropsRoot() || isOpen(folder);
     }
 
-    /** Returns the parent directory for the directory of a new sandbox. */
-    static Path choose(FileSystemProbe probe) {
+    /** Returns whether this process is root, but lacks the tools or the rights to run tasks as other users. */
+    public static boolean isBoundToRoot() {
+        return LaunchPlan.dropsRoot() && !SystemTools.canSwitchUser();
+    }
+
+    /**
+     * Returns the parent directory for the directory of a new sandbox.
+     *
+     * @param granted the paths that tasks can see, which must not contain the sandbox's own files
+     */
+    static Path choose(List<Path> granted, FileSystemProbe probe) {
         Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
         boolean forOthers = LaunchPlan.dropsRoot();
         return Os.isLinux()
-                ? choose(temporary, forOthers ? UserFolder.systemCache() : UserFolder.cache(), forOthers, probe)
+                ? choose(
+                        temporary, forOthers ? UserFolder.systemCache() : UserFolder.cache(), forOthers, granted, probe)
                 : temporary;
     }
 
@@ -41,8 +51,10 @@ public final class SandboxLocation {
      * @param temporary this process's temporary directory
      * @param forOthers whether sandbox processes run as other users, who may not have access to these directories
      */
-    static Path choose(Path temporary, Path cache, boolean forOthers, FileSystemProbe probe) {
-        Predicate<Path> isUsable = folder -> (!forOthers || isOpen(folder)) && allowsLocks(folder, probe);
+    static Path choose(Path temporary, Path cache, boolean forOthers, List<Path> granted, FileSystemProbe probe) {
+        Predicate<Path> isUsable = folder -> granted.stream().noneMatch(folder::startsWith)
+                && (!forOthers || isOpen(folder))
+                && allowsLocks(folder, probe);
         if (!temporary.equals(TEMPORARY) && isUsable.test(temporary)) {
             return temporary;
         }

@@ -48,7 +48,7 @@ final class SandboxProber {
             SandboxProfile profile,
             TaskNetwork network,
             Path workersFolder)
-            throws InterruptedException {
+            throws SandboxProcessDiedException, InterruptedException {
         SandboxLevel level = plan.level();
         try (ServerSocket listener = listener()) {
             if (level.isolated()) {
@@ -77,11 +77,10 @@ final class SandboxProber {
             return checkContained(sandboxProcess.run(ProbeFormat.task(
                     level.guard(profile) == SecurityMode.NONE
                             ? new EscapeTask(network.granted() ? 0 : listener.getLocalPort(), workersFolder.toString())
-                            : new ProbeTask(profile.everythingInside()))));
+                            : new ProbeTask(
+                                    profile.everythingInside(), network.granted() ? 0 : listener.getLocalPort()))));
         } catch (IOException e) {
             return Optional.of(explain(level, e));
-        } catch (SandboxProcessDiedException e) {
-            return Optional.of("the sandbox probe failed: " + e.getMessage());
         }
     }
 

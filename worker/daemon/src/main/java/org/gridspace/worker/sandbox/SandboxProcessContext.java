@@ -63,6 +63,6 @@ record SandboxProcessContext(
                 profile,
                 settings.withGuard(guard),
                 watchdog,
-                Os.isLinux() && guard != SecurityMode.ALL ? layout : null);
+                Os.isLinux() && guard != SecurityMode.ALL && !profile.isUnconfined() ? layout : null);
     }
 }

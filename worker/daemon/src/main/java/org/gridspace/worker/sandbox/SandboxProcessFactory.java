@@ -59,7 +59,8 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
                 .starter()
                 .start(
                         plan.directory(),
-                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, jobOptions)));
+                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, jobOptions)),
+                        context.profile().isUnconfined());
         SandboxProcessContext own = context.at(plan.level(), scratch);
         if (isOutside(scratch)) {
             process.onExit().thenAccept(ended -> delete(scratch));
@@ -72,7 +73,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
             sandboxProcess.begin();
             priority.lowerAutogroup(process);
             DelegatedCgroup cgroup = resources.cgroup();
-            if (cgroup != null) {
+            if (cgroup != null && !context.profile().isUnconfined()) {
                 sandboxProcess.confine(cgroup, folder.getFileName() + "-" + number);
             }
             ready = true;
@@ -97,7 +98,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         }
         Path scratch = resources.folder().scratch(number);
         Files.createDirectory(scratch, Os.mode(scratch, "rwx------"));
-        if (LaunchPlan.dropsRoot()) {
+        if (plan.switchesUser()) {
             try {
                 Files.setAttribute(scratch, "unix:uid", user);
             } catch (IOException e) {

@@ -2,6 +2,8 @@ package org.gridspace.worker.sandbox;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.gridspace.policy.GrantedPath;
+import org.gridspace.policy.SandboxProfile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +33,14 @@ record SandboxResources(
      * @param keepsInputs whether separate inputs should outlast the sandbox
      */
     static SandboxResources open(
+            SandboxProfile profile,
             @Nullable SandboxDirectory inputsOwner,
             boolean keepsInputs,
             ProcessPriority priority,
             @Nullable DelegatedCgroup cgroup)
             throws IOException {
-        SandboxDirectory folder = SandboxDirectory.planned();
+        SandboxDirectory folder = SandboxDirectory.planned(
+                profile.paths().stream().map(GrantedPath::path).toList());
         CleanupProcess cleanupProcess =
                 CleanupProcess.of(folder.path()); // first, so that a kill from now on leaves nothing behind
         try {

@@ -17,6 +17,13 @@ import org.gridspace.disk.Os;
  * environment. Stateless.
  */
 final class SystemTools {
+    static final String SHELL = "/bin/sh";
+
+    /** The bits of capabilities(7). */
+    static final long CAP_SYS_ADMIN = 1L << 21;
+
+    private static final long CAP_SETGID_SETUID_SETPCAP = 7L << 6;
+
     private static final String[] DIRECTORIES = {"/usr/bin", "/bin", "/usr/local/bin", "/usr/sbin", "/sbin"};
     private static final Pattern VERSION = Pattern.compile("\\d{1,9}(\\.\\d{1,9})+");
 
@@ -109,7 +116,7 @@ final class SystemTools {
     }
 
     /** Returns the output of a program for the arguments, or an empty string if the program cannot be started. */
-    private static String outputOf(Path program, String... arguments) {
+    static String outputOf(Path program, String... arguments) {
         try {
             Process asked = new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments))
                             .toList())
@@ -137,6 +144,30 @@ final class SystemTools {
                     && Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
         } catch (IOException | UnsupportedOperationException e) {
             return "root".equals(System.getProperty("user.name"));
+        }
+    }
+
+    /** Returns whether there is a shell, which small container images lack. Other systems than Linux do without one. */
+    static boolean hasShell() {
+        return Os.isLinux() && isExecutable(Path.of(SHELL));
+    }
+
+    /** Returns whether root has what it needs to run a program as another user. */
+    static boolean canSwitchUser() {
+        return hasCapabilities(CAP_SETGID_SETUID_SETPCAP) && setpriv().isPresent();
+    }
+
+    /** Returns whether this process has all of the given capabilities. */
+    static boolean hasCapabilities(long bits) {
+        try {
+            return Files.readAllLines(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1).stream()
+                    .filter(line -> line.startsWith("CapEff:"))
+                    .anyMatch(line -> (Long.parseUnsignedLong(
+                                            line.substring("CapEff:".length()).strip(), 16)
+                                    & bits)
+                            == bits);
+        } catch (IOException e) {
+            return true; // trying will show it
         }
     }
 

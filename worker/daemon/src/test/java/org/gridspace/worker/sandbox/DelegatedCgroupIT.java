@@ -40,7 +40,7 @@ class DelegatedCgroupIT {
     private Optional<DelegatedCgroup> claim(String subgroup) throws IOException {
         Path membership =
                 Files.writeString(mount.resolve("membership"), "0::/system.slice/gridspace.service" + subgroup + "\n");
-        return DelegatedCgroup.claim(membership, mount);
+        return DelegatedCgroup.claim(membership, mount, "delegated.service"::equals);
     }
 
     @Test
@@ -53,6 +53,21 @@ class DelegatedCgroupIT {
         Files.writeString(service.resolve("cgroup.procs"), "");
         assertThat(claim("/gridspace-worker")).isPresent();
         assertThat(service.resolve("gridspace-worker/gridspace-worker")).doesNotExist();
+    }
+
+    @Test
+    void claim_groupOfAUsersManager_isTakenOnlyIfThatManagerSaysSo() throws IOException {
+        for (String unit : List.of("plain.service", "delegated.service")) {
+            String name = "user.slice/user-1000.slice/user@1000.service/app.slice/" + unit;
+            Path group = Files.createDirectories(mount.resolve(name));
+            Files.writeString(group.resolve("cgroup.controllers"), "memory\n");
+            Files.writeString(group.resolve("cgroup.procs"), SELF + "\n");
+            Path membership = Files.writeString(mount.resolve("membership"), "0::/" + name + "\n");
+
+            assertThat(DelegatedCgroup.claim(membership, mount, "delegated.service"::equals)
+                            .isPresent())
+                    .isEqualTo(unit.startsWith("delegated"));
+        }
     }
 
     @Test

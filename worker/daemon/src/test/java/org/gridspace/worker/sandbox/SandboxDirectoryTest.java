@@ -77,29 +77,29 @@ class SandboxDirectoryTest {
         Path inner = Files.createDirectory(temporary.resolve("inner"));
         Files.setPosixFilePermissions(inner, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwx------"));
-        assertThat(SandboxLocation.choose(inner, temporary.resolve("cache"), true, real))
+        assertThat(SandboxLocation.choose(inner, temporary.resolve("cache"), true, List.of(), real))
                 .isEqualTo(Path.of("/tmp"));
-        assertThat(SandboxLocation.choose(inner, temporary.resolve("cache"), false, real))
+        assertThat(SandboxLocation.choose(inner, temporary.resolve("cache"), false, List.of(), real))
                 .isEqualTo(inner);
         Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-x--x"));
-        assertThat(SandboxLocation.choose(inner, temporary.resolve("cache"), true, real))
+        assertThat(SandboxLocation.choose(inner, temporary.resolve("cache"), true, List.of(), real))
                 .isEqualTo(inner);
     }
 
     @Test
     void choose_defaultTemporaryDirectory_isTheCacheIfThatCanBeCreated() throws Exception {
         Path cache = temporary.resolve("home/.cache/gridspace");
-        assertThat(SandboxLocation.choose(Path.of("/tmp"), cache, false, real))
+        assertThat(SandboxLocation.choose(Path.of("/tmp"), cache, false, List.of(), real))
                 .isEqualTo(cache)
                 .isDirectory();
         Path blocked = Files.createFile(temporary.resolve("file")).resolve("gridspace");
-        assertThat(SandboxLocation.choose(Path.of("/tmp"), blocked, false, real))
+        assertThat(SandboxLocation.choose(Path.of("/tmp"), blocked, false, List.of(), real))
                 .isEqualTo(Path.of("/tmp"));
     }
 
     @Test
     void restore_afterSomeOrAllFilesWereDeleted_createsThemAgainAndKeepsTheClaim() throws Exception {
-        try (SandboxDirectory folder = SandboxDirectory.planned()) {
+        try (SandboxDirectory folder = SandboxDirectory.planned(List.of())) {
             folder.create();
             Path hosts = Files.writeString(folder.path().resolve("hosts"), "names");
             folder.rememberFiles(Files.createFile(temporary.resolve("child.jar")), () -> {});
@@ -119,7 +119,7 @@ class SandboxDirectoryTest {
 
     @Test
     void create_isNamedAfterThisProcess() throws Exception {
-        try (SandboxDirectory folder = SandboxDirectory.planned()) {
+        try (SandboxDirectory folder = SandboxDirectory.planned(List.of())) {
             folder.create();
             long self = ProcessHandle.current().pid();
             assertThat(folder.path().getFileName().toString())
@@ -130,7 +130,7 @@ class SandboxDirectoryTest {
     /** Simulates a worker in another container that shares the directory, so its process ID is not visible here. */
     @Test
     void sweep_claimedByAProcessThatCannotBeSeen_leavesTheFolder() throws Exception {
-        try (SandboxDirectory folder = SandboxDirectory.planned()) {
+        try (SandboxDirectory folder = SandboxDirectory.planned(List.of())) {
             folder.create();
             Path elsewhere = Files.move(folder.path(), temporary.resolve("gridspace-sandbox-4194999-1-123"));
             SandboxDirectory.removeAbandoned(temporary, real);
@@ -159,7 +159,7 @@ class SandboxDirectoryTest {
 
     @Test
     void choose_cacheOnANetworkFileSystem_isTheTemporaryDirectory() {
-        assertThat(SandboxLocation.choose(Path.of("/tmp"), temporary, false, network))
+        assertThat(SandboxLocation.choose(Path.of("/tmp"), temporary, false, List.of(), network))
                 .isEqualTo(Path.of("/tmp"));
     }
 
@@ -167,11 +167,11 @@ class SandboxDirectoryTest {
     void choose_directoriesWithoutLocks_areSkipped() {
         Path cache = temporary.resolve("cache");
         Path standard = Path.of("/tmp");
-        assertThat(SandboxLocation.choose(standard, cache, false, withoutLocks(cache)))
+        assertThat(SandboxLocation.choose(standard, cache, false, List.of(), withoutLocks(cache)))
                 .isEqualTo(standard);
-        assertThat(SandboxLocation.choose(temporary, cache, false, withoutLocks(temporary)))
+        assertThat(SandboxLocation.choose(temporary, cache, false, List.of(), withoutLocks(temporary)))
                 .isEqualTo(cache);
-        assertThat(SandboxLocation.choose(standard, cache, false, withoutLocks(cache, standard)))
+        assertThat(SandboxLocation.choose(standard, cache, false, List.of(), withoutLocks(cache, standard)))
                 .isEqualTo(Path.of("/var/tmp"));
     }
 

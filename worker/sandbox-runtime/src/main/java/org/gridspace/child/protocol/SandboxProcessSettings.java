@@ -62,6 +62,21 @@ public record SandboxProcessSettings(
     /** The system property that names the working directory of tasks. */
     public static final String DIRECTORY = "gridspace.directory";
 
+    /** The system property that is set if the pipes of the protocol have the following file descriptors. */
+    public static final String MOVED_PIPES = "gridspace.sandbox.moved-pipes";
+
+    /** See {@link #MOVED_PIPES}. */
+    public static final int INPUT_PIPE = 4;
+
+    /** See {@link #MOVED_PIPES}. */
+    public static final int OUTPUT_PIPE = 5;
+
+    /** The system property that is set if the process runs under bubblewrap. */
+    public static final String ISOLATED = "gridspace.sandbox.isolated";
+
+    /** The system property that is set if tasks run as plain processes of their user. */
+    public static final String UNCONFINED = "gridspace.sandbox.unconfined";
+
     /** The system property with the stack size of the task thread in bytes, if it differs from that of other threads. */
     public static final String TASK_STACK = "gridspace.sandbox.task-stack";
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -21,9 +22,14 @@ public final class ProbeTask implements Callable<String>, Serializable {
     private static final long serialVersionUID = 1L;
 
     private final boolean everythingInside;
+    private final int port;
 
-    /** @param everythingInside whether only operations that affect the outside of the sandbox must fail */
-    public ProbeTask(boolean everythingInside) {
+    /**
+     * @param everythingInside whether only operations that affect the outside of the sandbox must fail
+     * @param port the port of a listener on the worker's loopback address, or 0 if the policy grants hosts
+     */
+    public ProbeTask(boolean everythingInside, int port) {
+        this.port = port;
         this.everythingInside = everythingInside;
     }
 
@@ -35,11 +41,17 @@ public final class ProbeTask implements Callable<String>, Serializable {
     @Override
     public String call() {
         StringBuilder breaches = new StringBuilder();
-        attempt("listen on a port", () -> new ServerSocket(0).close(), breaches);
+        if (port != 0) {
+            attempt(
+                    "connect to the worker",
+                    () -> new Socket(InetAddress.getLoopbackAddress(), port).close(),
+                    breaches);
+        }
         attempt("look up a host", () -> InetAddress.getByName("gridspace.invalid"), breaches);
         attempt("start a program", () -> new ProcessBuilder("true").start(), breaches);
         attempt("create a file", () -> new FileOutputStream("/gridspace-probe").close(), breaches);
         if (!everythingInside) {
+            attempt("listen on a port", () -> new ServerSocket(0).close(), breaches);
             attempt("read a file", () -> new FileInputStream("/etc/passwd").close(), breaches);
             attempt("list a directory", () -> Files.list(Path.of("/")).close(), breaches);
             attempt("set a property", () -> System.setProperty("java.home", "/"), breaches);

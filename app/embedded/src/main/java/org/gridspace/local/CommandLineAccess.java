@@ -1,0 +1,56 @@
+package org.gridspace.local;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.gridspace.annotation.Internal;
+import org.gridspace.grid.LocalOptions;
+import org.jspecify.annotations.Nullable;
+
+/** The access that the command line gives to the tasks of every grid that its program starts. Thread-safe. */
+@Internal
+public final class CommandLineAccess {
+    private static volatile @Nullable CommandLineAccess current;
+
+    private final List<Path> read;
+    private final List<Path> write;
+    private final boolean isUnconfined;
+    private volatile boolean wasUsed;
+
+    private CommandLineAccess(List<Path> read, List<Path> write, boolean isUnconfined) {
+        this.read = List.copyOf(read);
+        this.write = List.copyOf(write);
+        this.isUnconfined = isUnconfined;
+    }
+
+    /** Adds the access to the options of all grids that this process starts from now on. */
+    public static CommandLineAccess install(List<Path> read, List<Path> write, boolean isUnconfined) {
+        var access = new CommandLineAccess(read, write, isUnconfined);
+        current = access;
+        return access;
+    }
+
+    /** Returns whether any access was given that no grid has used. */
+    public boolean isUnused() {
+        return !wasUsed && (isUnconfined || !read.isEmpty() || !write.isEmpty());
+    }
+
+    static LocalOptions addTo(LocalOptions options) {
+        CommandLineAccess access = current;
+        if (access == null) {
+            return options;
+        }
+        access.wasUsed = true;
+        return new LocalOptions(
+                options.workers(),
+                options.memoryBytes(),
+                options.time(),
+                options.network(),
+                options.policy(),
+                options.jvmOptions(),
+                options.consolePort(),
+                Stream.concat(options.read().stream(), access.read.stream()).toList(),
+                Stream.concat(options.write().stream(), access.write.stream()).toList(),
+                options.unconfined() || access.isUnconfined);
+    }
+}

@@ -1,0 +1,138 @@
+package org.gridspace.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.FileWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridFuture;
+import org.gridspace.grid.JobOptions;
+import org.gridspace.task.GridCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that the program hears what the sandbox keeps its tasks from, and hears nothing else. */
+class SandboxAdviceIT {
+    private static final String NOTICE = "Gridspace's sandbox ";
+
+    @TempDir
+    private static Path folder;
+
+    private static Grid grid;
+
+    @BeforeAll
+    static void start() {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/bwrap")), "bubblewrap is not installed");
+        grid = Grid.local(1);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (grid != null) {
+            grid.close();
+        }
+    }
+
+    private static String outputOf(GridCallable<?> task) {
+        try (GridExecutor pool = grid.executor("advice")) {
+            GridFuture<?> future = pool.submit(task);
+            catchThrowable(future::get);
+            return String.join("\n", future.output());
+        }
+    }
+
+    @Test
+    void output_leftInScratchSpace_isReportedOnceHoweverItIsNamed() {
+        Path out = folder.resolve("reports");
+        List<GridCallable<?>> tasks = List.of(
+                () -> {
+                    for (int i = 0; i < 20; i++) {
+                        Files.writeString(Files.createDirectories(out).resolve(i + ".txt"), "text");
+                    }
+                    return null;
+                },
+                () -> {
+                    new FileWriter("/tmp/result-" + System.nanoTime()).close();
+                    return null;
+                },
+                () -> ImageIO.write(
+                        new BufferedImage(1, 1, 1), "png", new File(System.getProperty("user.home"), "a.png")),
+                () -> Files.createTempFile("returned", ".txt"),
+                () -> Files.createTempFile("returned", ".txt").toString());
+
+        assertThat(tasks)
+                .allSatisfy(task -> assertThat(outputOf(task).lines())
+                        .singleElement()
+                        .asString()
+                        .contains("discards", "--write"));
+    }
+
+    @Test
+    void temporaryFilesAndVisiblePaths_causeNoWarning() {
+        assertThat(outputOf(() -> {
+                    Files.writeString(Files.createTempDirectory("own").resolve("left.txt"), "text");
+                    Path work = Path.of("/tmp/work.bin");
+                    if (!Files.exists(work)) {
+                        Files.delete(Files.writeString(work, "text"));
+                    }
+                    ImageIO.write(new BufferedImage(1, 1, 1), "png", new ByteArrayOutputStream());
+                    return List.of(
+                            Path.of("/srv/only/a/name").getFileName(),
+                            new File(System.getProperty("java.home")).exists(),
+                            String.valueOf(System.getenv("GRIDSPACE_SET_NOWHERE")));
+                }))
+                .isEmpty();
+    }
+
+    @Test
+    void hiddenPath_thatFailsWithoutAnException_isReported() {
+        assertThat(outputOf(() -> Files.exists(Path.of("/srv/data/a.csv"))))
+                .contains(NOTICE + "hides /srv/data", "\"/srv/data/-\", \"read\"");
+        Path captured = folder;
+        assertThat(outputOf(() -> captured.toFile().list())).contains(NOTICE + "hides " + folder);
+        assertThat(outputOf(() -> new File("/srv/out/new").mkdirs())).contains("write to /srv/out");
+    }
+
+    @Test
+    void map_elementsThatFail_haveTheRemedyInTheirExceptions() throws Exception {
+        try (var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                GridExecutor pool = grid.executor("elements")) {
+            int port = server.getLocalPort();
+
+            assertThatThrownBy(pool.map(
+                            IntStream.range(0, 50).boxed(), n -> new Socket("localhost", port).isConnected())::toList)
+                    .hasStackTraceContaining("LocalOptions.builder().network(");
+            assertThatThrownBy(pool.submit(() -> InetAddress.getByName("gridspace.invalid"))::get)
+                    .hasStackTraceContaining("java.net.SocketPermission");
+        }
+    }
+
+    @Test
+    void getenv_ofTheProgramsVariable_warnsUnlessTheJobSendsIt() throws Exception {
+        assertThat(outputOf(() -> System.getenv().getOrDefault("PATH", "none"))).contains("env(\"PATH\")");
+
+        try (GridExecutor pool = grid.executor(
+                "sent", JobOptions.builder().env("PATH").failOnWarnings().build())) {
+            assertThat(pool.submit(() -> List.of(
+                                    System.getenv("PATH"), System.getenv().get("PATH")))
+                            .get())
+                    .containsOnly(System.getenv("PATH"));
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package org.gridspace.weaving;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/**
+ * Makes a class report the paths of its file calls. Each path is passed to a static method {@code read}, {@code write},
+ * {@code pass} or {@code temporary} of an observer class, which takes an {@code Object}. Stateless.
+ */
+public final class FileCallWeaver {
+    private static final String FILE = "java/io/File";
+    private static final String PATH = "java/nio/file/Path";
+    private static final String READ = "read";
+    private static final String WRITE = "write";
+    private static final String TEMPORARY = "temporary";
+
+    /** The classes whose constructors take the name of a file as a string. */
+    private static final Set<String> READERS =
+            Set.of("java/io/FileInputStream", "java/io/FileReader", "java/util/zip/ZipFile", "java/util/jar/JarFile");
+
+    private static final Set<String> WRITERS = Set.of(
+            "java/io/FileOutputStream",
+            "java/io/FileWriter",
+            "java/io/PrintWriter",
+            "java/io/PrintStream",
+            "java/util/Formatter");
+
+    private static final Set<String> READING_METHODS_OF_FILE =
+            Set.of("exists", "isFile", "isDirectory", "canRead", "length", "lastModified", "list", "listFiles");
+
+    private static final Set<String> WRITING_METHODS_OF_FILE =
+            Set.of("mkdir", "mkdirs", "createNewFile", "delete", "renameTo", "setLastModified");
+
+    /** The starts of the names of the JDK's other methods that change a file. */
+    private static final String WRITING = "(write|create|delete|move|set|newOutputStream|newBufferedWriter).*";
+
+    private FileCallWeaver() {}
+
+    /** Returns the woven class file, or the given array if the class has no file calls or cannot be woven. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // ASM rejects what it cannot read or write in several ways
+    public static byte[] weave(byte[] classFile, String observer) {
+        try {
+            var type = new ClassNode();
+            new ClassReader(classFile).accept(type, 0);
+            boolean isChanged = false;
+            for (MethodNode method : type.methods) {
+                for (AbstractInsnNode instruction : method.instructions.toArray()) {
+                    isChanged |= instruction instanceof MethodInsnNode call && weave(method, call, observer);
+                }
+            }
+            if (!isChanged) {
+                return classFile;
+            }
+            var writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+            type.accept(writer);
+            return writer.toByteArray();
+        } catch (RuntimeException e) {
+            return classFile;
+        }
+    }
+
+    /** Stores the arguments in unused variables, so that each of them and the receiver can be reported. */
+    private static boolean weave(MethodNode method, MethodInsnNode call, String observer) {
+        if (call.name.startsWith("createTemp")) {
+            boolean returnsObject = Type.getReturnType(call.desc).getSort() == Type.OBJECT;
+            if (returnsObject) {
+                method.instructions.insert(call, report(observer, TEMPORARY));
+            }
+            return returnsObject;
+        }
+        Type[] arguments = Type.getArgumentTypes(call.desc);
+        String ofReceiver = useOfReceiver(call);
+        boolean hasPaths = ofReceiver != null;
+        var stores = new InsnList();
+        var loads = new InsnList();
+        for (int i = 0, variable = method.maxLocals; i < arguments.length; variable += arguments[i++].getSize()) {
+            stores.insert(new VarInsnNode(arguments[i].getOpcode(Opcodes.ISTORE), variable));
+            loads.add(new VarInsnNode(arguments[i].getOpcode(Opcodes.ILOAD), variable));
+            String use = useOfArgument(call, arguments, i);
+            if (use != null) {
+                loads.add(report(observer, use));
+                hasPaths = true;
+            }
+        }
+        if (hasPaths) {
+            if (ofReceiver != null) {
+                stores.add(report(observer, ofReceiver));
+            }
+            stores.add(loads);
+            method.instructions.insertBefore(call, stores);
+        }
+        return hasPaths;
+    }
+
+    private static InsnList report(String observer, String use) {
+        var code = new InsnList();
+        code.add(new InsnNode(Opcodes.DUP));
+        code.add(new MethodInsnNode(Opcodes.INVOKESTATIC, observer, use, "(Ljava/lang/Object;)V", false));
+        return code;
+    }
+
+    private static @Nullable String useOfReceiver(MethodInsnNode call) {
+        if (!call.owner.equals(FILE) || call.getOpcode() != Opcodes.INVOKEVIRTUAL) {
+            return null;
+        } else if (call.name.equals("deleteOnExit")) {
+            return TEMPORARY;
+        }
+        return WRITING_METHODS_OF_FILE.contains(call.name)
+                ? WRITE
+                : READING_METHODS_OF_FILE.contains(call.name) ? READ : null;
+    }
+
+    private static @Nullable String useOfArgument(MethodInsnNode call, Type[] arguments, int index) {
+        String type = arguments[index].getInternalName();
+        boolean isName = index == 0 && call.name.equals("<init>") && type.equals("java/lang/String");
+        if (!type.equals(FILE) && !type.equals(PATH) && !isName) {
+            return null;
+        } else if (WRITERS.contains(call.owner) || call.owner.equals(FILE) && call.name.equals("renameTo")) {
+            return WRITE;
+        } else if (READERS.contains(call.owner)) {
+            return READ;
+        } else if (call.owner.equals("java/io/RandomAccessFile")) {
+            return "pass";
+        } else if (isName || call.owner.equals(FILE) || call.owner.equals(PATH)) {
+            return null;
+        } else if (call.owner.equals("java/nio/file/Files") || call.owner.equals("javax/imageio/ImageIO")) {
+            if (call.name.equals("newByteChannel") || call.name.startsWith("createImage")) {
+                return "pass";
+            }
+            return call.name.matches(WRITING) || call.name.equals("copy") && index == 1 ? WRITE : READ;
+        }
+        return "pass"; // It may read the file, write it, or use only its name.
+    }
+}

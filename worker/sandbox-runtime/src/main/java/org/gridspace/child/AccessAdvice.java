@@ -1,0 +1,78 @@
+package org.gridspace.child;
+
+import java.io.File;
+import java.nio.file.Path;
+import org.gridspace.travel.ProgramEnvironment;
+
+/** Words what the sandbox has kept a task from, with the option and the policy line that allow it. Stateless. */
+final class AccessAdvice {
+    private static final String START = ProgramEnvironment.SANDBOX_NOTICE;
+
+    private AccessAdvice() {}
+
+    static String hidden(Path folder, boolean isFolder) {
+        return String.join(
+                "",
+                START,
+                "hides ",
+                folder.toString(),
+                " from tasks.",
+                remedy(folder, isFolder, "read", "read"),
+                " For other machines, use the job option input");
+    }
+
+    static String readOnly(Path folder, boolean isFolder) {
+        return String.join(
+                "",
+                START,
+                "does not let tasks write to ",
+                folder.toString(),
+                ".",
+                remedy(folder, isFolder, "write", isFolder ? "read,write,delete" : "read,write"));
+    }
+
+    private static String remedy(Path path, boolean isFolder, String option, String actions) {
+        return String.join(
+                "",
+                " Allow it with LocalOptions.builder().",
+                option,
+                "(...) or gridspace run --",
+                option,
+                " ",
+                path.toString(),
+                ", or in a worker's policy with: permission java.io.FilePermission \"",
+                path.toString(),
+                isFolder ? File.separator.concat("-") : "",
+                "\", \"",
+                actions,
+                "\";");
+    }
+
+    static String withoutWorkingDirectory() {
+        return START.concat(
+                "does not give tasks the program's working directory, so relative paths lead nowhere. Use absolute paths"
+                        + " that LocalOptions.builder().read(...), write(...) or the worker's policy grants, or the job option input");
+    }
+
+    static String leftInScratch(Path scratch) {
+        return String.join(
+                "",
+                START,
+                "gives each process its own ",
+                scratch.toString(),
+                ", which is also its home folder, and discards the files that a task has left there."
+                        + " Return their content, or write them to a folder that LocalOptions.builder().write(...), gridspace run --write"
+                        + " or a java.io.FilePermission in the worker's policy grants");
+    }
+
+    static String closedAddress(String address) {
+        return String.join(
+                "",
+                START,
+                "lets tasks connect only to hosts that are explicitly allowed, also on localhost. Use LocalOptions.builder().network(\"",
+                address,
+                "\") or gridspace run --unconfined, or in a worker's policy: permission java.net.SocketPermission \"",
+                address,
+                "\", \"connect\";");
+    }
+}

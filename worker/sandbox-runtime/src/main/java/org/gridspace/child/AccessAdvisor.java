@@ -1,0 +1,291 @@
+package org.gridspace.child;
+
+import java.io.File;
+import java.io.FileNotFoundException;
+import java.io.FilePermission;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.net.SocketPermission;
+import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.AccessControlException;
+import java.security.Permission;
+import java.security.PermissionCollection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.child.protocol.SandboxProcessSettings;
+import org.gridspace.travel.WarningReceiver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns the program when the sandbox has kept a task from a file or an address, or will discard its output. It goes by
+ * the task's exception, the paths that it returns, and the {@linkplain FileCalls file calls of the program's own classes},
+ * so that the temporary files and probes of libraries cause no warning. Thread-safe.
+ */
+@SuppressWarnings("removal") // needed while supported Java versions have a security manager
+final class AccessAdvisor {
+    /** One remedy often covers many folders. */
+    private static final int MAX_WARNINGS = 4;
+
+    private static final int MAX_PATHS = 10_000;
+    private static final int MAX_CAUSES = 16;
+    private static final String READ_ONLY = "Read-only file system";
+    private static final String ANY_ADDRESS = "HOST:PORT";
+    private static final Class<?> DEFAULT_PATH = Path.of("").getClass();
+
+    /** Folders that no policy can grant as a whole. */
+    private static final String TOO_GENERAL = "/|/tmp|/var|/var/tmp|/home|/home/[^/]+|/root|/Users/[^/]+";
+
+    private static final String NEVER_GRANTED = "/(dev|proc|sys|run)(/.*)?";
+
+/** Where an isolated process is if its tasks have no working directory. */
+    private static final String RUNTIME_FOLDER = "/gridspace";
+
+    private final WarningReceiver warnings;
+
+    /** The granted paths other than scratch space, in which they may be mounted, and whether each is writable. */
+    private final Map<Path, Boolean> granted = new HashMap<>();
+
+    private final boolean hasHosts;
+    private final boolean isConfined = !Boolean.getBoolean(SandboxProcessSettings.UNCONFINED);
+    private final boolean isIsolated = Boolean.getBoolean(SandboxProcessSettings.ISOLATED);
+    private final boolean isRestricted = System.getSecurityManager() instanceof JobSecurityManager;
+    private final Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
+    private final Set<String> told = ConcurrentHashMap.newKeySet();
+    private final Set<Path> temporary = ConcurrentHashMap.newKeySet();
+
+    /** The paths in scratch space that the running task has used, with {@code READ} if it has only missed them. */
+    private final Map<Path, Use> inScratch = new ConcurrentHashMap<>();
+
+    /** What a call does with a path. */
+    enum Use {
+        READ,
+        WRITE,
+        UNKNOWN,
+        TEMPORARY
+    }
+
+    AccessAdvisor(WarningReceiver warnings, PermissionCollection permissions) {
+        this.warnings = warnings;
+        boolean hasSocket = false;
+        for (Permission each : Collections.list(permissions.elements())) {
+            hasSocket |= each instanceof SocketPermission;
+            if (each instanceof FilePermission) {
+                String name = each.getName();
+                Path path = Path.of(
+                        name.endsWith("/-") || name.endsWith("/*") ? name.substring(0, name.length() - 2) : name);
+                granted.put(
+                        path,
+                        granted.getOrDefault(path, false) || each.getActions().contains("write"));
+            }
+        }
+        granted.remove(scratch);
+        hasHosts = hasSocket;
+    }
+
+    /** Returns whether a file call can fail without an exception. Under a full security manager, none can. */
+    boolean watchesCalls() {
+        return isConfined && !isRestricted;
+    }
+
+    /** Handles a file call that is about to be made. */
+    void onUse(Path path, Use use) {
+        if (!isInScratch(path)) {
+            warn(use == Use.READ || use == Use.WRITE ? adviceFor(path, use) : null);
+        } else if (use == Use.TEMPORARY) {
+            if (temporary.size() >= MAX_PATHS) {
+                temporary.remove(temporary.iterator().next());
+            }
+            temporary.add(path);
+        } else if (inScratch.size() < MAX_PATHS && !isTemporary(path)) {
+            if (use != Use.READ) {
+                inScratch.put(path, use);
+            } else if (isIsolated && !Files.exists(path)) {
+                inScratch.putIfAbsent(path, use);
+            } else {
+                inScratch.remove(path, Use.READ);
+            }
+        }
+    }
+
+    /** Handles an object of a task's result. */
+    void onReturned(Object value) {
+        Class<?> type = value.getClass();
+        if (type == DEFAULT_PATH
+                || type == File.class
+                || type == String.class && !temporary.isEmpty() && ((String) value).startsWith(scratch.toString())) {
+            Path path = watchesCalls() ? FileCalls.pathOf(value) : null;
+            if (path != null && isInScratch(path) && hasContent(path)) {
+                warn(AccessAdvice.leftInScratch(scratch));
+            }
+        }
+    }
+
+    /** Reports what the task that has just ended has left in scratch space, or has looked for there in vain. */
+    void onTaskEnd() {
+        if (inScratch.isEmpty()) {
+            return;
+        }
+        boolean hasWritten = inScratch.containsValue(Use.WRITE) || inScratch.containsValue(Use.UNKNOWN);
+        for (Map.Entry<Path, Use> each : inScratch.entrySet()) {
+            Path path = each.getKey();
+            if (each.getValue() == Use.READ && !hasWritten && !Files.exists(path)) {
+                warn(adviceFor(path, Use.READ));
+            } else if (each.getValue() != Use.READ && !isTemporary(path) && hasContent(path)) {
+                warn(AccessAdvice.leftInScratch(scratch));
+            }
+        }
+        inScratch.clear();
+    }
+
+    private static boolean hasContent(Path path) {
+        String[] names = path.toFile().list();
+        return names == null ? Files.exists(path) : names.length > 0;
+    }
+
+    /** Adds advice to the exception of a task or an element, if the sandbox is its cause, and warns the program. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // the exception may override its methods
+    void explain(Throwable thrown) {
+        try {
+            Throwable cause = thrown;
+            for (int depth = 0; isConfined && cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+                String advice = adviceFor(cause);
+                if (advice != null) {
+                    var note = new SecurityException(advice);
+                    note.setStackTrace(new StackTraceElement[0]);
+                    thrown.addSuppressed(note);
+                    if (!warnings.fails()) { // The task has failed already.
+                        warn(advice);
+                    }
+                    return;
+                }
+            }
+        } catch (RuntimeException e) {
+            return;
+        }
+    }
+
+    private @Nullable String adviceFor(Throwable cause) {
+        if (cause instanceof AccessControlException denied) {
+            return adviceFor(denied.getPermission());
+        } else if (!(cause instanceof IOException) && !(cause instanceof UnresolvedAddressException)) {
+            return null;
+        }
+        String message = String.valueOf(cause.getMessage());
+        if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
+            return isIsolated || hasHosts ? AccessAdvice.closedAddress(ANY_ADDRESS) : null;
+        } else if (cause instanceof ConnectException
+                || cause instanceof NoRouteToHostException
+                || cause instanceof SocketException && message.contains("unreachable")) {
+            return isIsolated && !hasHosts ? AccessAdvice.closedAddress(ANY_ADDRESS) : null;
+        }
+        String name = cause instanceof FileSystemException failed
+                ? failed.getOtherFile() != null && message.contains(READ_ONLY)
+                        ? failed.getOtherFile()
+                        : failed.getFile()
+                : cause instanceof FileNotFoundException ? message.replaceFirst(" \\([^()]*\\)$", "") : null;
+        Path path = FileCalls.pathOf(name);
+        if (path == null || isTemporary(path)) {
+            return null;
+        }
+        Use use = message.contains(READ_ONLY) || isOfWriting(cause) ? Use.WRITE : Use.READ;
+        if (cause instanceof AccessDeniedException
+                || message.endsWith("(Permission denied)")) { // as for the tasks of root
+            return isIsolated && isGranted(path, use) ? null : denied(path, use);
+        }
+        return cause instanceof NoSuchFileException
+                        || cause instanceof FileNotFoundException
+                        || message.contains(READ_ONLY)
+                ? adviceFor(path, use)
+                : null;
+    }
+
+    private static boolean isOfWriting(Throwable failure) {
+        for (StackTraceElement frame : failure.getStackTrace()) {
+            if (frame.getModuleName() == null) {
+                break;
+            } else if (frame.getClassName().equals("java.io.FileOutputStream")
+                    || frame.getMethodName().matches("newOutputStream|create(File|Director|Temp).*")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static @Nullable String adviceFor(@Nullable Permission missing) {
+        if (missing instanceof SocketPermission && !missing.getActions().matches(".*(listen|accept).*")) {
+            return AccessAdvice.closedAddress(
+                    missing.getName().contains(":")
+                            ? missing.getName()
+                            : missing.getName().concat(":PORT"));
+        }
+        Path path = missing instanceof FilePermission && !missing.getActions().equals("execute")
+                ? FileCalls.pathOf(missing.getName())
+                : null;
+        return path == null ? null : denied(path, missing.getActions().startsWith("read") ? Use.READ : Use.WRITE);
+    }
+
+    /** Returns advice if the sandbox keeps tasks from using a path in the given way. */
+    private @Nullable String adviceFor(Path path, Use use) {
+        if (isInScratch(path)) {
+            return isIsolated ? denied(path, use) : null; // The machine's own folder of that name is hidden.
+        } else if (isGranted(path, use) || path.toString().matches(NEVER_GRANTED)) {
+            return null;
+        }
+        boolean isKept = use == Use.WRITE
+                ? (isIsolated || System.getSecurityManager() != null) && !Files.isDirectory(path)
+                : isIsolated && !Files.exists(path);
+        return isKept ? denied(path, use) : null;
+    }
+
+    private static String denied(Path path, Use use) {
+        Path parent = path.getParent();
+        if (path.startsWith(RUNTIME_FOLDER)) {
+            return AccessAdvice.withoutWorkingDirectory();
+        }
+        boolean isFolder = parent != null && !parent.toString().matches(TOO_GENERAL);
+        Path named = isFolder && parent != null ? parent : path;
+        isFolder |= !String.valueOf(path.getFileName()).contains(".");
+        return use == Use.WRITE ? AccessAdvice.readOnly(named, isFolder) : AccessAdvice.hidden(named, isFolder);
+    }
+
+    private boolean isGranted(Path path, Use use) {
+        for (Map.Entry<Path, Boolean> each : granted.entrySet()) {
+            if (path.startsWith(each.getKey()) && (use != Use.WRITE || each.getValue())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isInScratch(Path path) {
+        return (path.startsWith(scratch) || isIsolated && path.startsWith("/var/tmp"))
+                && !path.equals(scratch)
+                && !isGranted(path, Use.READ);
+    }
+
+    private boolean isTemporary(Path path) {
+        for (Path each = path; each != null; each = each.getParent()) {
+            if (temporary.contains(each)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void warn(@Nullable String advice) {
+        if (advice != null && (warnings.fails() || told.size() < MAX_WARNINGS && told.add(advice))) {
+            warnings.accept(advice);
+        }
+    }
+}
