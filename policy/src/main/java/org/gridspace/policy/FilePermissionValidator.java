@@ -204,7 +204,7 @@ final class FilePermissionValidator {
                 Arrays.asList(System.getProperty("java.class.path", "").split(File.pathSeparator, -1)));
         own.add(System.getProperty("java.home"));
         own.add(System.getProperty("gridspace.sandbox.image", ""));
-        own.add(file);
+        own.add(new File(file).exists() ? file : ""); // a generated policy has only a name
         own.add(UserFolder.cache().toString()); // runtime images and the code of other jobs
         own.add(UserFolder.systemCache().toString());
         for (String place : own) {

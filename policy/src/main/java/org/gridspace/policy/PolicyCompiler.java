@@ -120,6 +120,8 @@ final class PolicyCompiler {
                     "java.security.SecurityPermission",
                     refuse("is refused: it gives access to the security settings of the sandbox process")));
 
+    private boolean isForOwner;
+    private boolean hasShare;
     private boolean scratch;
     private boolean everythingInside;
     private @Nullable Path directory;
@@ -146,10 +148,39 @@ final class PolicyCompiler {
                                 + " job's code has no URL; write 'grant {' (the policy files of"
                                 + " trackers, hosts and workers are not task policies)");
             }
-            grant.permissions().forEach(this::check);
         }
-        checkDirectory();
+        SandboxProfile plain = addGrants();
+        OwnerGrant owner = null;
+        if (grants.stream().anyMatch(PolicyParseResult.ParsedGrant::isForOwner)) {
+            limits.clear();
+            isForOwner = true;
+            SandboxProfile its = addGrants();
+            for (Resource each : Resource.values()) { // the owner's grants only add
+                long named = limits.containsKey(each) || each == Resource.DIRECT_MEMORY ? its.limit(each) : 0;
+                its = its.with(each, Math.max(plain.limit(each), named));
+            }
+            owner = new OwnerGrant(its, hasShare);
+        }
+        checkDirectory(plain.directory() == null && owner != null ? owner.profile() : plain);
         problems.throwIfAny();
+        return new SandboxProfile(
+                plain.source(),
+                plain.limits(),
+                plain.paths(),
+                plain.scratch(),
+                plain.hosts(),
+                plain.permissions(),
+                plain.everythingInside(),
+                plain.directory(),
+                Confinement.SANDBOX,
+                owner);
+    }
+
+    /** Adds the grants for the current audience, and returns all that has been granted so far. */
+    private SandboxProfile addGrants() {
+        grants.stream()
+                .filter(grant -> grant.isForOwner() == isForOwner)
+                .forEach(grant -> grant.permissions().forEach(this::check));
         return new SandboxProfile(
                 problems.file(),
                 limits,
@@ -161,17 +192,17 @@ final class PolicyCompiler {
                 directory);
     }
 
-    private void checkDirectory() {
-        Path where = directory;
+    private void checkDirectory(SandboxProfile profile) {
+        Path where = profile.directory();
         if (where == null) {
             return;
         }
-        if (!everythingInside) {
+        if (!profile.everythingInside()) {
             problems.note(
                     directoryAt,
                     "a working directory also requires SandboxPermission \"" + SandboxPermission.EVERYTHING_INSIDE
                             + "\"");
-        } else if (paths.list().stream().noneMatch(granted -> granted.whole() && where.startsWith(granted.path()))) {
+        } else if (profile.paths().stream().noneMatch(granted -> granted.whole() && where.startsWith(granted.path()))) {
             problems.note(
                     directoryAt, "the working directory must be readable: grant read access to \"" + where + "/-\"");
         }
@@ -276,6 +307,16 @@ final class PolicyCompiler {
         String target = target(entry);
         if (entry.actions() == null) {
             throw problem(entry.targetAt(), "ResourcePermission requires an amount");
+        }
+        if (target.equals(Resource.MEMORY.label())
+                && entry.actions().known().strip().equalsIgnoreCase(OwnerGrant.SHARE)) {
+            if (!isForOwner) {
+                throw problem(
+                        entry.actionsAt(),
+                        "a share of the memory can be granted only to " + OwnerPrincipal.class.getName());
+            }
+            hasShare = true;
+            return;
         }
         ResourcePermission permission;
         try {

@@ -12,7 +12,8 @@ import java.util.List;
  * <p>The grammar differs from that of the JDK as follows:
  *
  * <ul>
- *   <li>{@code keystore}, {@code signedBy} and {@code principal} are rejected, because no code is signed.
+ *   <li>{@code keystore} and {@code signedBy} are rejected, because no code is signed. So is every principal but the
+ *       {@link OwnerPrincipal}.
  *   <li>An undefined property, or one without its closing brace, is an error instead of silently dropping the
  *       permission.
  *   <li>The only escapes are {@code \n \t \\ \"}.

@@ -12,12 +12,17 @@ import org.jspecify.annotations.Nullable;
  */
 record PolicyParseResult(ProblemCollector problems, List<ParsedGrant> grants) {
     /** One parsed {@code grant} block. */
-    record ParsedGrant(@Nullable QuotedString codeBase, PolicyFilePosition at, List<ParsedPermission> permissions) {
+    record ParsedGrant(
+            @Nullable QuotedString codeBase,
+            PolicyFilePosition at,
+            List<ParsedPermission> permissions,
+            boolean isForOwner) {
         Grant grant() throws PolicyProblem {
             return new Grant(
                     codeBase == null ? null : codeBase.known(),
                     at,
-                    permissions.stream().map(ParsedPermission::entry).toList());
+                    permissions.stream().map(ParsedPermission::entry).toList(),
+                    isForOwner);
         }
     }
 
@@ -33,7 +38,8 @@ record PolicyParseResult(ProblemCollector problems, List<ParsedGrant> grants) {
                                 grant.at(),
                                 grant.permissions().stream()
                                         .map(ParsedPermission::of)
-                                        .toList()))
+                                        .toList(),
+                                grant.isForOwner()))
                         .toList());
     }
 

@@ -14,9 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class PolicyParser {
     private static final String UNSIGNED = " is refused: signed code is not supported in a sandbox";
 
+    private static final List<String> OWNER = List.of(OwnerPrincipal.class.getName(), OwnerPrincipal.SELF);
+
     private final ProblemCollector problems;
     private final PolicyTokenizer tokens;
     private Token token;
+    private boolean isForOwner; // of the current grant
     private @Nullable PolicyFilePosition lastErrorPosition;
 
     PolicyParser(ProblemCollector problems, String text) {
@@ -45,6 +48,7 @@ final class PolicyParser {
     private ParsedGrant grant() {
         PolicyFilePosition at = token.at();
         advance();
+        isForOwner = false;
         QuotedString codeBase = header();
         List<ParsedPermission> permissions = new ArrayList<>();
         while (!token.isSymbol("}")) {
@@ -57,14 +61,14 @@ final class PolicyParser {
             }
             unexpected("'permission' or '}'");
             if (token.kind() == Kind.END || token.isWord("grant")) {
-                return new ParsedGrant(codeBase, at, permissions);
+                return new ParsedGrant(codeBase, at, permissions, isForOwner);
             }
             advanceAndSkipTo(";");
             accept(";");
         }
         advance();
         require(";");
-        return new ParsedGrant(codeBase, at, permissions);
+        return new ParsedGrant(codeBase, at, permissions, isForOwner);
     }
 
     /** Parses the clauses between {@code grant} and its permissions, and returns the code base if there is one. */
@@ -77,8 +81,13 @@ final class PolicyParser {
                 advance();
                 string("the signer");
             } else if (clause.isWord("principal")) {
-                problems.note(clause.at(), "principal is refused: a sandbox has no authenticated users");
-                principal();
+                if (principal().equals(OWNER)) {
+                    isForOwner = true;
+                } else {
+                    problems.note(
+                            clause.at(),
+                            "principal is refused: the only one is " + OWNER.get(0) + " \"" + OWNER.get(1) + "\"");
+                }
             } else if (clause.isWord("codeBase")) {
                 if (codeBase != null) {
                     problems.note(clause.at(), "codeBase is given twice");
@@ -98,8 +107,9 @@ final class PolicyParser {
         return codeBase;
     }
 
-    /** Skips a principal's class and name. Either may be missing or a wildcard. */
-    private void principal() {
+    /** Returns a principal's class and name. Either may be missing or a wildcard. */
+    private List<String> principal() {
+        List<String> words = new ArrayList<>();
         advance();
         while (token.kind() == Kind.STRING
                 || token.kind() == Kind.STRANGE
@@ -107,8 +117,10 @@ final class PolicyParser {
                         && !token.isWord("codeBase")
                         && !token.isWord("signedBy")
                         && !token.isWord("permission")) {
+            words.add((token.kind() == Kind.STRING) == words.isEmpty() ? "" : token.text()); // only the name is quoted
             advance();
         }
+        return words;
     }
 
     private @Nullable ParsedPermission permission() {

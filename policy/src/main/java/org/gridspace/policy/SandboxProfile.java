@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     them; see {@link SandboxPermission}
  * @param directory the working directory of tasks; null to let the worker choose
  * @param confinement how far tasks are kept from the machine
+ * @param owner what the tasks of the worker's owner get instead, or null if they get no more than others
  */
 public record SandboxProfile(
         String source,
@@ -35,7 +37,8 @@ public record SandboxProfile(
         List<JobPermission> permissions,
         boolean everythingInside,
         @Nullable Path directory,
-        Confinement confinement) {
+        Confinement confinement,
+        @Nullable OwnerGrant owner) {
 
     /** Copies the collections and fills in the default limits of unspecified resources. */
     public SandboxProfile {
@@ -59,7 +62,17 @@ public record SandboxProfile(
             List<JobPermission> permissions,
             boolean everythingInside,
             @Nullable Path directory) {
-        this(source, limits, paths, scratch, hosts, permissions, everythingInside, directory, Confinement.SANDBOX);
+        this(
+                source,
+                limits,
+                paths,
+                scratch,
+                hosts,
+                permissions,
+                everythingInside,
+                directory,
+                Confinement.SANDBOX,
+                null);
     }
 
     /** Returns a copy with another confinement. Unconfined tasks keep only the limits, and run in this process's directory. */
@@ -74,9 +87,37 @@ public record SandboxProfile(
                         List.of(),
                         true,
                         Path.of("").toAbsolutePath(),
-                        other)
+                        other,
+                        null)
                 : new SandboxProfile(
-                        source, limits, paths, scratch, hosts, permissions, everythingInside, directory, other);
+                        source,
+                        limits,
+                        paths,
+                        scratch,
+                        hosts,
+                        permissions,
+                        everythingInside,
+                        directory,
+                        other,
+                        owner == null ? null : new OwnerGrant(owner.profile().with(other), owner.hasShare()));
+    }
+
+    /** Returns a copy with another limit. */
+    public SandboxProfile with(Resource resource, long amount) {
+        Map<Resource, Long> all = new EnumMap<>(limits);
+        all.put(resource, amount);
+        return new SandboxProfile(
+                source, all, paths, scratch, hosts, permissions, everythingInside, directory, confinement, owner);
+    }
+
+    /** Returns whether another profile differs from this one in more than its limits. */
+    public boolean differsInAccessFrom(SandboxProfile other) {
+        return !paths.equals(other.paths)
+                || scratch != other.scratch
+                || !hosts.equals(other.hosts)
+                || !permissions.equals(other.permissions)
+                || everythingInside != other.everythingInside
+                || !Objects.equals(directory, other.directory);
     }
 
     /** Returns whether tasks run as plain processes of the worker's user. */

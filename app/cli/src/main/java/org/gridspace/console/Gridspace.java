@@ -34,6 +34,7 @@ import org.gridspace.console.command.ReportCommand;
 import org.gridspace.console.command.RunCommand;
 import org.gridspace.console.command.SharesCommand;
 import org.gridspace.console.command.SpaceCommand;
+import org.gridspace.console.command.StackCommand;
 import org.gridspace.console.command.StatsCommand;
 import org.gridspace.console.command.TakeCommand;
 import org.gridspace.console.command.TrackerCommand;
@@ -193,6 +194,7 @@ public final class Gridspace implements Runnable {
         commands.put("workers", WorkersCommand::new);
         commands.put("shares", SharesCommand::new);
         commands.put("logs", LogsCommand::new);
+        commands.put("stack", StackCommand::new);
         commands.put("report", ReportCommand::new);
         commands.put("cancel", CancelCommand::new);
         commands.put("console", ConsoleCommand::new);

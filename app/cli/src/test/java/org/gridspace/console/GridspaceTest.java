@@ -46,6 +46,7 @@ class GridspaceTest {
                 "workers",
                 "shares",
                 "logs",
+                "stack",
                 "report",
                 "cancel",
                 "watch",

@@ -90,7 +90,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
      * @throws IllegalArgumentException if the options name a path that tasks cannot be given
      */
     public static EmbeddedGrid start(LocalOptions wanted) {
-        LocalOptions options = CommandLineAccess.addTo(wanted);
+        LocalOptions options = TaskDiagnostics.prepare(CommandLineAccess.addTo(wanted));
         LocalConsole console = LocalConsole.ifRequested(options.consolePort());
         Identity identity = ProcessCredentials.forNetwork(false);
         try (var started = new StartupRollback()) {

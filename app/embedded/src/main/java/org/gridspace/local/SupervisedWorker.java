@@ -41,6 +41,7 @@ final class SupervisedWorker implements AutoCloseable {
     private static final String READY = "READY ";
     private static final String NOTICE = "NOTICE ";
     private static final int MAX_FAILED_STARTS = 3;
+    private static final int INVALID_POLICY = 3; // an exit code of the worker process
     private static final Map<String, Level> LEVELS = Map.of(
             "SEVERE",
             Level.ERROR,
@@ -151,7 +152,8 @@ final class SupervisedWorker implements AutoCloseable {
         synchronized (this) {
             closed = true;
             last = process;
-            timeout = archive != null && !archive.exists() ? RECORDING_TIMEOUT : EXIT_TIMEOUT;
+            boolean isRecording = command.stream().anyMatch(word -> word.contains("=-XX:StartFlightRecording"));
+            timeout = isRecording || archive != null && !archive.exists() ? RECORDING_TIMEOUT : EXIT_TIMEOUT;
         }
         if (last != null) {
             stop(last, timeout);
@@ -202,6 +204,10 @@ final class SupervisedWorker implements AutoCloseable {
         if (!isClosed()) {
             dropArchive(!ready.isDone());
             setMembers(List.of());
+        }
+        if (dead.exitValue() == INVALID_POLICY && !ready.isDone()) {
+            ready.completeExceptionally(new IOException(lastLine));
+            return;
         }
         restartOrGiveUp(
                 "exited with code " + dead.exitValue(),

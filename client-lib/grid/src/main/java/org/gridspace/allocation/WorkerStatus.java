@@ -48,7 +48,14 @@ public record WorkerStatus(
     private static final String IDLE_SPACES = "idle-spaces";
     private static final Pattern WEIGHT = Pattern.compile("([^\\s=]{1,64})=([1-9]\\d{0,6})");
     private static final List<String> ATTRIBUTES = List.of(
-            SLOTS, "owner", Owner.ATTRIBUTE, OfferedJava.ATTRIBUTE, JobNeeds.LABELS, JobNeeds.MEMORY, JobNeeds.RESTING);
+            SLOTS,
+            "owner",
+            Owner.ATTRIBUTE,
+            OfferedJava.ATTRIBUTE,
+            JobNeeds.LABELS,
+            JobNeeds.MEMORY,
+            JobNeeds.OWNERS_MEMORY,
+            JobNeeds.RESTING);
 
     /** Copies the collections, and limits their sizes. */
     public WorkerStatus {

@@ -20,6 +20,7 @@ import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.job.ControlEntry;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.travel.LibrarySetting;
@@ -232,14 +233,18 @@ final class TaskOutputCollector {
         for (ReceivedOutput next = arrived.poll(); next != null; next = arrived.poll()) {
             String text = text(next.entry());
             if (next.future() != null) {
-                next.future().printed(text);
+                next.future()
+                        .printed(
+                                text.contains(ControlEntry.STACK_LINE)
+                                        ? text.replaceAll("(?m)^" + ControlEntry.STACK_LINE + ".*\n", "")
+                                        : text);
             }
             String worker = DeathCertificate.cleaned(String.valueOf(next.entry().worker), SHORT_NAME);
             log.add(next.entry().number + " " + worker + " ", text);
             if (mode == TaskOutput.SHOWN) {
                 String heading = "[" + name + " " + next.entry().number + " @" + worker + "] ";
                 out.print(text.lines()
-                        .filter(line -> !isRepeatedNotice(line))
+                        .filter(line -> !isRepeatedNotice(line) && !line.startsWith(ControlEntry.STACK_LINE))
                         .map(line -> heading + line + "\n")
                         .collect(Collectors.joining()));
             }

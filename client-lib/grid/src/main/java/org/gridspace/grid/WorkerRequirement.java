@@ -40,7 +40,7 @@ record WorkerRequirement(
         return acceptsTasks(worker)
                 && isCurrent(worker)
                 && !worker.containsKey(JobNeeds.RESTING)
-                && (needs == null || needs.lackOf(worker).isEmpty())
+                && (needs == null || needs.lackOf(forJob(worker)).isEmpty())
                 && OfferedJava.of(worker).stream().anyMatch(offered -> offered.feature() >= java);
     }
 
@@ -77,7 +77,13 @@ record WorkerRequirement(
                     wait
                             + "for a trusted worker, but the grid has none; start a worker of this program's owner, or name another owner with JobOptions.Builder.trust");
         }
-        return needs == null ? Optional.empty() : needs.unmetBy(fit).map(why -> wait + why);
+        return needs == null
+                ? Optional.empty()
+                : needs.unmetBy(fit.stream().map(this::forJob).toList()).map(why -> wait + why);
+    }
+
+    private Map<String, String> forJob(Map<String, String> worker) {
+        return JobNeeds.forJob(worker, owner.equals(worker.get("owner")));
     }
 
     private boolean acceptsTasks(Map<String, String> worker) {

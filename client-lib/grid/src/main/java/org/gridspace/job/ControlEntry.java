@@ -22,9 +22,21 @@ public class ControlEntry implements Entry {
     /** The {@link #kind} that tells workers to send the output of the job's tasks as {@link OutputEntry} entries. */
     static final String SEND_OUTPUT = "send-output";
 
+    /**
+     * The {@link #kind} that tells workers to add the stacks of the job's running tasks to their output. The
+     * {@link #number} identifies the request.
+     */
+    public static final String SHOW_STACKS = "show-stacks";
+
+    /** The longest lease of a {@link #SHOW_STACKS} entry. */
+    public static final long STACKS_LEASE_MILLIS = 3_000;
+
+    /** The start of each line of a stack, before the request's number, a space and the text. An empty text ends a stack. */
+    public static final String STACK_LINE = "Gridspace stack ";
+
     /** The ID of the job. */
     public @Nullable UUID job;
-    /** The command: {@link #CANCEL_TASK}, {@link #CANCEL_JOB} or {@link #SEND_OUTPUT}. */
+    /** The command: {@link #CANCEL_TASK}, {@link #CANCEL_JOB}, {@link #SEND_OUTPUT} or {@link #SHOW_STACKS}. */
     public @Nullable String kind;
     /** The number of the task, or null if the command applies to the whole job. */
     public @Nullable Integer number;
@@ -54,6 +66,15 @@ public class ControlEntry implements Entry {
         var entry = new ControlEntry();
         entry.job = job;
         entry.kind = SEND_OUTPUT;
+        return entry;
+    }
+
+    /** Returns the command that requests the stacks of a job's tasks, or with a null number the template for it. */
+    public static ControlEntry showStacks(UUID job, @Nullable Integer request) {
+        var entry = new ControlEntry();
+        entry.job = job;
+        entry.kind = SHOW_STACKS;
+        entry.number = request;
         return entry;
     }
 }

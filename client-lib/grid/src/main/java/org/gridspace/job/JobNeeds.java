@@ -2,6 +2,7 @@ package org.gridspace.job;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,6 +34,9 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
      * lack it.
      */
     public static final String MEMORY = "task-memory";
+
+    /** The worker registration attribute with the largest heap that a job of the worker's owner can ask for, in bytes. */
+    public static final String OWNERS_MEMORY = "owners-task-memory";
 
     /**
      * The worker registration attribute that explains why the worker is currently paused. It is absent while the worker
@@ -114,12 +118,23 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
             return Optional.of("runs an earlier release");
         } else if (number(worker, MEMORY) < memoryBytes) {
             return Optional.of("gives a task only " + (number(worker, MEMORY) >> 20) + " MiB instead of "
-                    + (memoryBytes >> 20) + " MiB (the memory limit in its policy)");
+                    + (memoryBytes >> 20) + " MiB (the memory limit in its policy, or --memory)");
         }
         long has = number(worker, "slots");
         return has < slots
                 ? Optional.of("has " + has + " of the " + slots + " required slots (--slots)")
                 : Optional.empty();
+    }
+
+    /** Returns a worker's registration attributes as they apply to a job, which may be one of the worker's own owner. */
+    public static Map<String, String> forJob(Map<String, String> worker, boolean isOwners) {
+        String memory = worker.get(OWNERS_MEMORY);
+        if (!isOwners || memory == null) {
+            return worker;
+        }
+        Map<String, String> its = new HashMap<>(worker);
+        its.put(MEMORY, memory);
+        return its;
     }
 
     /** Returns the value of a numeric registration attribute, or 0 if it is missing or not a number. */

@@ -20,6 +20,7 @@ public final class WorkerFit {
     private final List<OfferedJava> javas;
     private final Set<String> labels;
     private final long memoryBytes;
+    private final long ownersMemoryBytes;
     private final long slots;
 
     /** @param attributes the worker's registration attributes */
@@ -31,6 +32,7 @@ public final class WorkerFit {
         this.labels =
                 Set.copyOf(List.of(attributes.getOrDefault(JobNeeds.LABELS, "").split(",")));
         this.memoryBytes = JobNeeds.number(attributes, JobNeeds.MEMORY);
+        this.ownersMemoryBytes = JobNeeds.number(JobNeeds.forJob(attributes, true), JobNeeds.MEMORY);
         this.slots = Math.max(1, JobNeeds.number(attributes, "slots"));
     }
 
@@ -48,7 +50,8 @@ public final class WorkerFit {
         }
         return (needs.trusted().isEmpty() || needs.trusted().contains(owner))
                 && labels.containsAll(needs.labels())
-                && memoryBytes >= needs.memoryBytes()
+                && (needs.owner().equals(owner) || needs.user().equals(user) ? ownersMemoryBytes : memoryBytes)
+                        >= needs.memoryBytes()
                 && slots >= needs.slotsPerTask()
                 && (javas.isEmpty() || javas.stream().anyMatch(java -> canRun(java, needs)));
     }

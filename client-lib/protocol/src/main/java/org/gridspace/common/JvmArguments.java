@@ -68,4 +68,14 @@ public final class JvmArguments {
         }
         return bytes;
     }
+
+    /** Returns whether an option lets a debugger connect. */
+    public static boolean isDebugger(String option) {
+        return option.startsWith("-agentlib:jdwp") || option.startsWith("-Xrunjdwp");
+    }
+
+    /** Returns whether an option starts Flight Recorder. */
+    public static boolean isRecording(String option) {
+        return option.startsWith("-XX:StartFlightRecording");
+    }
 }

@@ -21,6 +21,7 @@ final class ActiveJob {
     private final UUID id;
     private final String name;
     private final long resultLeaseMillis;
+    private final StackReporter stacks;
     private final FileDamageDetector fileDamage = new FileDamageDetector();
     private @Nullable CompletableFuture<Boolean> wantsOutput; // guarded by this
     private volatile Map.@Nullable Entry<String, Map<String, InputEntry>> inputsByHash;
@@ -35,12 +36,17 @@ final class ActiveJob {
         JobSpecEntry entry = card.spec();
         this.card = card;
         this.id = card.id();
+        this.stacks = new StackReporter(id);
         this.name = entry.name == null ? id.toString() : entry.name;
         this.resultLeaseMillis = JobSpecEntry.resultLeaseMillis(entry.leaseMillis);
     }
 
     JobDescriptor card() {
         return card;
+    }
+
+    StackReporter stacks() {
+        return stacks;
     }
 
     FileDamageDetector fileDamage() {
@@ -126,6 +132,7 @@ final class ActiveJob {
     /** Marks the job as over, for example because its entry no longer exists. */
     void end() {
         over = true;
+        stacks.close();
     }
 
     boolean isOver() {

@@ -24,6 +24,7 @@ import org.apache.commons.pool2.impl.GenericKeyedObjectPool;
 import org.apache.commons.pool2.impl.GenericKeyedObjectPoolConfig;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.JobKey;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.travel.JvmOptionListCodec;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
@@ -296,10 +297,10 @@ final class JobProcessPool implements TaskRunnerProvider {
                         || size() > places.getAsInt() + SPARE && isMemoryShort()) {
                     pool.clearOldest();
                 }
-                sandboxProcess = sandbox.borrow(BORROW_TIMEOUT, options);
+                sandboxProcess = borrowUnused(sandbox, binding, options);
                 while (sandboxProcess == null) { // none was idle, or another thread got the freed capacity
                     pool.clearOldest();
-                    sandboxProcess = sandbox.borrow(BORROW_TIMEOUT, options);
+                    sandboxProcess = borrowUnused(sandbox, binding, options);
                 }
                 sandboxProcess.load(
                         wantedJar.get(),
@@ -316,6 +317,13 @@ final class JobProcessPool implements TaskRunnerProvider {
                     close(sandboxProcess, program);
                 }
             }
+        }
+
+        private @Nullable SandboxProcess borrowUnused(Sandbox sandbox, Binding binding, List<String> options)
+                throws IOException, InterruptedException {
+            return binding.trust.isOwn()
+                    ? sandbox.borrowForOwner(BORROW_TIMEOUT, options, wantedHeap(binding.job))
+                    : sandbox.borrow(BORROW_TIMEOUT, options);
         }
 
         private List<String> requestedOptions(byte[] jar) throws CodeCache.CodeUnavailableException {
@@ -356,6 +364,16 @@ final class JobProcessPool implements TaskRunnerProvider {
             }
             program.close();
         }
+    }
+
+    private static long wantedHeap(ActiveJob job) {
+        JobNeeds needs = job.card().needs();
+        return needs == null ? 0 : needs.memoryBytes();
+    }
+
+    @Override
+    public int slotsOf(LeasedTask task, ActiveJob job) {
+        return task.trust().isOwn() ? usual.ownerAllowance().slotsFor(wantedHeap(job)) : 1;
     }
 
     @Override

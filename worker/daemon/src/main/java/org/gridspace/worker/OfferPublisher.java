@@ -53,7 +53,7 @@ final class OfferPublisher {
     Offer to(JobDescriptor job, SpaceTaskFeed feed, SpaceClient client, List<TaskJdk> javas) {
         JobNeeds needs = job.needs();
         boolean fits = needs != null
-                && needs.lackOf(attributes).isEmpty()
+                && needs.lackOf(JobNeeds.forJob(attributes, job.isOwn())).isEmpty()
                 && (!job.isForTrustedWorkersOnly() || job.trustsThisWorker());
         return new Offer(
                 job,

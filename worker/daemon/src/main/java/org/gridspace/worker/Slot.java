@@ -194,7 +194,9 @@ final class Slot implements Runnable {
         boolean runsAlone =
                 Boolean.TRUE.equals(leased.runsAlone) && task.trust().key() != null;
         if (!shared.faults().admits(task, leased, client, job)
-                || (runsAlone && !shared.line().awaitAlone(task))) {
+                || (runsAlone
+                        ? !shared.line().awaitAlone(task)
+                        : !shared.line().awaitSlots(task, shared.runners().slotsOf(task, job)))) {
             return actionForStopped(task);
         }
         int record = shared.faults().recordStart(task, leased, job.id());
@@ -311,6 +313,7 @@ final class Slot implements Runnable {
                     shared.answers(),
                     task.entry().subtask != null,
                     task.trust().key());
+            Runnable endStacks = job.stacks().add(child, outputForwarder);
             try {
                 TaskGateway gateway = gateway(task, client, job, inputs, outputForwarder, blockDetector, parts);
                 TaskReply reply = child.run(bytes == null ? new byte[0] : bytes, gateway);
@@ -320,6 +323,7 @@ final class Slot implements Runnable {
                 task.timer().setResultBytes(parts.length());
                 return result;
             } finally {
+                endStacks.run();
                 shared.blockedTaskMonitor().ends(task);
                 parts.close();
             }

@@ -402,6 +402,16 @@ final class SpaceTaskFeed {
         return jobs;
     }
 
+    /** See {@link StackReporter#watch}. */
+    void watchForStackRequests(LeasedTask task) {
+        SpaceClient at = client();
+        UUID id = task.entry().job;
+        ActiveJob job = id == null ? null : jobs.known(id);
+        if (at != null && job != null) {
+            job.stacks().watch(at);
+        }
+    }
+
     /** Starts watching for the task's cancellation, and writes an entry that shows which worker is running the task. */
     void watch(LeasedTask task) {
         SpaceClient at = client();

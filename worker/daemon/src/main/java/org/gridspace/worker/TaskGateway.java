@@ -209,6 +209,11 @@ final class TaskGateway implements TaskRequestHandler {
         outputForwarder.add(text, leftOut);
     }
 
+    @Override
+    public void onNativeOutput(String line) {
+        outputForwarder.remark(line);
+    }
+
     private static Request decoded(byte[] frame) throws BadFrameException {
         try {
             if (frame.length <= LENGTH_BYTES || lengthOf(frame) != frame.length - LENGTH_BYTES) {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,13 @@ final class TaskQueue {
     private final Deque<LeasedTask> waiting = new ArrayDeque<>(); // guarded by lock
     private final Set<LeasedTask> blocked = new HashSet<>(); // guarded by lock; running but blocked
     private final Set<LeasedTask> guests = new HashSet<>(); // guarded by lock
+
+    /** Guarded by lock. The further slots of running tasks that need the memory of several, in the order of asking. */
+    private final Map<LeasedTask, Integer> wide = new LinkedHashMap<>();
+
+    private final Set<LeasedTask> awaitingSlots =
+            new HashSet<>(); // guarded by lock; the wide tasks that have not begun
+    private volatile boolean hasWide;
     private final Condition othersEnded = lock.newCondition();
     private final Map<UUID, Long> declinedUntilNanos = new ConcurrentHashMap<>();
     private @Nullable LeasedTask exclusive; // guarded by lock; the task that should run alone
@@ -209,6 +218,10 @@ final class TaskQueue {
             running--;
             blocked.remove(task);
             guests.remove(task);
+            if (hasWide) {
+                wide.remove(task);
+                awaitingSlots.remove(task);
+            }
             exclusive = task.equals(exclusive) ? null : exclusive;
             updateRunLimit();
         } finally {
@@ -218,12 +231,62 @@ final class TaskQueue {
     }
 
     private void updateRunLimit() {
-        runLimit = Math.min(maxRunning + guests.size(), slots + blocked.size());
-        if (running < runLimit) {
+        hasWide = !wide.isEmpty();
+        int free = Math.max(1, slots - (hasWide ? furtherSlots(task -> !blocked.contains(task)) : 0));
+        runLimit = Math.min(maxRunning + guests.size(), free + blocked.size());
+        for (int idle = running; idle < runLimit && idle - running < Math.max(1, waiting.size()); idle++) {
             turn.signal();
         }
         isReserved = exclusive != null && blocked.isEmpty();
-        othersEnded.signal();
+        othersEnded.signalAll();
+    }
+
+    private int furtherSlots(Predicate<LeasedTask> which) {
+        return wide.entrySet().stream()
+                .filter(each -> which.test(each.getKey()))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+    }
+
+    /**
+     * Waits until a running task can have several slots, which it then keeps from other tasks unless it is blocked.
+     *
+     * @return false if the task was stopped
+     */
+    boolean awaitSlots(LeasedTask task, int width) throws InterruptedException {
+        if (width == 1) {
+            return true;
+        }
+        lock.lock();
+        try {
+            wide.put(task, Math.min(width, slots) - 1);
+            awaitingSlots.add(task);
+            updateRunLimit();
+        } finally {
+            lock.unlock();
+        }
+        while (task.stopped() == null) {
+            lock.lock();
+            try {
+                int used = running
+                        - awaitingSlots.size()
+                        - blocked.size()
+                        + furtherSlots(each -> !blocked.contains(each) && !awaitingSlots.contains(each));
+                boolean isNext = task.equals(wide.keySet().stream()
+                        .filter(awaitingSlots::contains)
+                        .findFirst()
+                        .orElse(null));
+                if (isNext && used + Math.min(width, slots) <= slots) {
+                    awaitingSlots.remove(task);
+                    othersEnded.signalAll();
+                    return true;
+                }
+                othersEnded.awaitNanos(MAX_QUEUED_NANOS); // stopping a task sends no signal
+            } finally {
+                lock.unlock();
+            }
+        }
+        return false;
     }
 
     /**
@@ -247,7 +310,7 @@ final class TaskQueue {
         while (task.stopped() == null) {
             lock.lock();
             try {
-                if (!isReserved || running == 1 && waiting.isEmpty()) {
+                if (!isReserved || running - awaitingSlots.size() == 1 && waiting.isEmpty()) {
                     return true;
                 }
                 othersEnded.awaitNanos(MAX_QUEUED_NANOS); // stopping a task sends no signal
@@ -282,7 +345,7 @@ final class TaskQueue {
 
     /** Marks a task as no longer blocked. Does not take the lock if no task is blocked. */
     void markUnblocked(LeasedTask task) {
-        if (runLimit == slots && slots < maxRunning) {
+        if (runLimit == slots && slots < maxRunning && !hasWide) {
             return;
         }
         lock.lock();

@@ -33,6 +33,11 @@ interface TaskRunnerProvider extends AutoCloseable {
     Loan borrow(LeasedTask task, SpaceClient client, ActiveJob job)
             throws InterruptedException, IOException, SandboxProcessDiedException, CodeCache.CodeUnavailableException;
 
+    /** Returns the number of slots whose memory a task needs. */
+    default int slotsOf(LeasedTask task, ActiveJob job) {
+        return 1;
+    }
+
     /** Returns the provider of a job's inputs for one task. */
     InputProvider inputs(SpaceClient client, UUID job, InputProvider.Lookup lookup);
 

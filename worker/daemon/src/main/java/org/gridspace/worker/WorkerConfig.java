@@ -282,7 +282,9 @@ public record WorkerConfig(
      * Returns the task lease policy. Short leases are used unless the duration was set explicitly, the worker serves
      * only one program, or the policy file allows external side effects, which a rerun would repeat.
      */
-    TaskLeasePolicy leasePolicy(SandboxProfile profile) {
+    TaskLeasePolicy leasePolicy(SandboxProfile policy) {
+        SandboxProfile profile =
+                policy.owner() == null ? policy : policy.owner().profile();
         boolean isContained =
                 profile.hosts().isEmpty() && profile.paths().stream().noneMatch(GrantedPath::writable);
         return new TaskLeasePolicy(hold.toMillis(), !isHoldFixed && isContained && !alone(), System::nanoTime);

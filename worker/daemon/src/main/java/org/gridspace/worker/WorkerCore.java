@@ -43,6 +43,8 @@ final class WorkerCore {
     private static final long USAGE_REPORT_MILLIS = 3_000;
     private static final long JOB_CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long JOB_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long STACKS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long SLOTS_END_MILLIS = 1_500;
     private static final long RELEASE_MILLIS = 1_000;
@@ -241,6 +243,8 @@ final class WorkerCore {
             task.sendOutput();
             if (task.ranNanos(now) > WATCH_NANOS && task.isUnwatched()) {
                 task.feed().watch(task);
+            } else if (task.ranNanos(now) > STACKS_NANOS) {
+                task.feed().watchForStackRequests(task);
             }
         }
         if (line.size() > 0) {

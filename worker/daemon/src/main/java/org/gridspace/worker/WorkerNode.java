@@ -39,6 +39,7 @@ import org.gridspace.policy.SandboxProfile;
 import org.gridspace.vocabulary.HostPort;
 import org.gridspace.worker.idle.IdleMonitor;
 import org.gridspace.worker.idle.RunConditions;
+import org.gridspace.worker.sandbox.OwnerAllowance;
 import org.gridspace.worker.sandbox.ProcessPriority;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxConfig;
@@ -114,6 +115,8 @@ public final class WorkerNode implements AutoCloseable {
                 String.valueOf(config.slots()),
                 JobNeeds.MEMORY,
                 String.valueOf(profile.limit(Resource.MEMORY)),
+                JobNeeds.OWNERS_MEMORY,
+                String.valueOf(new OwnerAllowance(profile, config.memory(), config.slots()).maxHeap()),
                 JobNeeds.LABELS,
                 String.join(",", config.lending().labels()),
                 Owner.ATTRIBUTE,
@@ -167,6 +170,7 @@ public final class WorkerNode implements AutoCloseable {
         RunConditions conditions = config.lending().conditions();
         IdleMonitor watch =
                 conditions.isAlways() ? null : new IdleMonitor(conditions, Path.of(System.getProperty(MACHINE, "/")));
+        MemberCredentials keys = config.network().identity().credentials();
         Sandbox sandbox = Sandbox.open(
                 profile,
                 new SandboxConfig(
@@ -176,7 +180,8 @@ public final class WorkerNode implements AutoCloseable {
                         config.slots() + WorkerCore.MAX_EXTRA_TASKS + JobProcessPool.SPARE,
                         config.memory(),
                         conditions.isIdleOnly() ? ProcessPriority.LOWEST : ProcessPriority.USUAL,
-                        !config.alone()));
+                        !config.alone(),
+                        keys == null || !keys.member().isLender()));
         WorkerNode node;
         try {
             node = new WorkerNode(

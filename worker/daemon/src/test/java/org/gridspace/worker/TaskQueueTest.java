@@ -36,6 +36,32 @@ class TaskQueueTest {
     }
 
     @Test
+    void awaitSlots_twoTasksThatEachNeedBothSlots_runOneAfterTheOther() throws Exception {
+        var line = new TaskQueue(2, 4, 0);
+        line.offer(task());
+        line.offer(task());
+        LeasedTask first = line.take();
+        LeasedTask second = line.take();
+        var firstHasSlots = new FutureTask<>(() -> line.awaitSlots(first, 2));
+        new Thread(firstHasSlots).start();
+        await().until(() -> line.runLimit() == 1);
+        assertThat(firstHasSlots).as("the second task is still running").isNotDone();
+
+        var secondHasSlots = new FutureTask<>(() -> line.awaitSlots(second, 2));
+        new Thread(secondHasSlots).start();
+        assertThat(firstHasSlots.get()).isTrue();
+        assertThat(secondHasSlots).isNotDone();
+
+        line.done(first, LONG);
+        assertThat(secondHasSlots.get()).isTrue();
+        assertThat(line.freeCapacity()).isZero();
+        line.markBlocked(second);
+        assertThat(line.freeCapacity()).as("a blocked task keeps no slot").isEqualTo(2);
+        line.done(second, LONG);
+        assertThat(line.runLimit()).isEqualTo(2);
+    }
+
+    @Test
     void room_atFirst_isOnePerSlot() {
         assertThat(new TaskQueue(3, 3, 0).freeCapacity()).isEqualTo(3);
     }

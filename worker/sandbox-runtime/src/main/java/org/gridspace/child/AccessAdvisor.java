@@ -48,7 +48,7 @@ final class AccessAdvisor {
 
     private static final String NEVER_GRANTED = "/(dev|proc|sys|run)(/.*)?";
 
-/** Where an isolated process is if its tasks have no working directory. */
+    /** Where an isolated process is if its tasks have no working directory. */
     private static final String RUNTIME_FOLDER = "/gridspace";
 
     private final WarningReceiver warnings;

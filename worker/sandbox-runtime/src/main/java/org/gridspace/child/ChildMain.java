@@ -58,6 +58,9 @@ public final class ChildMain {
                 serve(tasks, spaceProvider, in, new FrameOutput(pipe));
             }
             code = WORKER_GONE;
+            if (Boolean.getBoolean(SandboxProcessSettings.RECORDED)) {
+                Runtime.getRuntime().exit(code); // A shutdown hook writes the recording.
+            }
         } catch (Throwable e) { // Top level of the process: any failure ends it.
             FatalErrorPrinter.print(e);
         } finally {
@@ -132,6 +135,8 @@ public final class ChildMain {
                 }
                 hasCode = frame.type() != FrameType.UNLOAD;
                 tasks.submit(frame);
+            } else if (frame.type() == FrameType.SHOW_STACKS) {
+                out.begin(FrameType.STACKS).text(ThreadStacks.of(tasks)).send();
             } else if (frame.type() == FrameType.CANCEL) {
                 if (!tasks.cancel(frame.number())) {
                     return;

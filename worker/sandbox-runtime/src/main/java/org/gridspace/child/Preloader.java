@@ -16,6 +16,8 @@ final class Preloader {
     private static final String PACKAGE_PREFIX = "org/gridspace/";
     private static final String SUFFIX = ".class";
 
+    private static boolean isComplete; // Guarded by the class.
+
     private Preloader() {}
 
     /**
@@ -33,6 +35,22 @@ final class Preloader {
                             name.substring(0, name.length() - SUFFIX.length()).replace('/', '.'));
                 }
             }
+        }
+    }
+
+    /**
+     * Loads all classes of the runtime and the codec, once. While Flight Recorder instruments classes, the JVM reads archived
+     * ones from their jars, whose relative paths lead nowhere since {@link WorkingDirectory} has been entered.
+     */
+    static synchronized void beforeInstrumentation() throws ClassNotFoundException {
+        if (!isComplete && !(System.getSecurityManager() instanceof JobSecurityManager)) {
+            isComplete = true;
+            try {
+                preload(Preloader.class.getProtectionDomain().getCodeSource());
+            } catch (Exception e) { // Any failure means that a class is missing.
+                throw new ClassNotFoundException("cannot load the sandbox runtime", e);
+            }
+            CodecJar.load();
         }
     }
 

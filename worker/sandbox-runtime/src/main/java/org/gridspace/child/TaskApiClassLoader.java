@@ -57,6 +57,9 @@ final class TaskApiClassLoader extends ClassLoader {
                 && !name.startsWith(VALUES)
                 && !name.startsWith(ENTRIES)
                 && !name.equals(FileCalls.NAME)) {
+            if (name.startsWith("jdk.jfr.") || name.startsWith("jdk.management.jfr.")) {
+                Preloader.beforeInstrumentation();
+            }
             return platform.loadClass(name);
         }
         boolean isFirst = name.startsWith(SHARED) && !usesSharedObjects;

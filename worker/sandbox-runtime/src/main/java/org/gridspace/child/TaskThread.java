@@ -1,5 +1,7 @@
 package org.gridspace.child;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 import org.gridspace.child.protocol.BadFrameException;
@@ -15,6 +17,11 @@ final class TaskThread extends Thread {
     private final JobTaskExecutor job;
     private final FrameOutput out;
     private final LimitExitHandler exitHandler;
+
+    /** Lets the worker wait for the last output of the programs that a task has started, where it can start any. */
+    private final @Nullable FileOutputStream error =
+            Boolean.getBoolean(SandboxProcessSettings.UNCONFINED) ? new FileOutputStream(FileDescriptor.err) : null;
+
     private volatile @Nullable Frame pendingFrame;
 
     TaskThread(JobTaskExecutor job, FrameOutput out, LimitExitHandler exitHandler) {
@@ -58,6 +65,9 @@ final class TaskThread extends Thread {
         exitHandler.requestStarted();
         job.handle(frame, out, exitHandler);
         pendingFrame = null; // Cleared before the reply is sent, because the next request may follow immediately.
+        if (error != null) {
+            error.write(SandboxProcessSettings.OUTPUT_ENDS);
+        }
         exitHandler.sendReply(out);
     }
 

@@ -12,6 +12,8 @@ import org.gridspace.policy.PolicyLocator;
 import org.gridspace.policy.PolicyPreview;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.worker.WorkerConfig;
+import org.gridspace.worker.sandbox.OwnerAllowance;
 import org.gridspace.worker.sandbox.PolicyExplanation;
 import org.gridspace.worker.sandbox.PolicyExplanation.Enforcer;
 import org.gridspace.worker.sandbox.PolicyExplanation.Line;
@@ -63,6 +65,12 @@ public final class PolicyExplainCommand extends BaseCommand {
     /** The result of opening a sandbox: the level reached, or null if none, and what is missing for a higher level. */
     private record SandboxProbe(@Nullable SandboxLevel level, List<String> missing) {}
 
+    @Option(
+            names = "--owner",
+            description =
+                    "Explain what the tasks of the worker's owner may do, on a worker with the default slots and memory. Default: the tasks of others.")
+    private boolean isForOwner;
+
     @Override
     public Integer call() throws Exception {
         SandboxLevel asked = asked();
@@ -72,7 +80,11 @@ public final class PolicyExplainCommand extends BaseCommand {
         if (about == null) {
             throw new IllegalStateException("internal error: the sandbox was opened, but reports no sandbox level");
         }
-        PolicyExplanation explanation = PolicyExplanation.of(preview.profile(), about);
+        WorkerConfig usual = WorkerConfig.draft(PolicyLocator.standard());
+        SandboxProfile profile = isForOwner
+                ? new OwnerAllowance(preview.profile(), usual.memory(), usual.slots()).profileFor(0)
+                : preview.profile();
+        PolicyExplanation explanation = PolicyExplanation.of(profile, about);
         if (output.json()) {
             Json.print(out(), json(explanation, reached, preview.absent()));
         } else {

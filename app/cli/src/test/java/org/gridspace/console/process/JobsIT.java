@@ -69,6 +69,10 @@ class JobsIT {
                         .singleElement()
                         .asString()
                         .matches("\\[talks 0 @[0-9a-f]{8}] number 0 is here");
+                assertThat(gridspace("stack", "talks").out())
+                        .anyMatch(line -> line.startsWith("[talks 0 @"))
+                        .anyMatch(line -> line.contains("Talk.call("));
+
                 Launched cancel = gridspace("cancel", "talks");
                 assertThat(cancel.process().exitValue()).as("%s", cancel.err()).isZero();
                 for (GridFuture<Integer> future : futures) {

@@ -77,6 +77,9 @@ final class MemberEntryRules implements EntryRules {
         EntryKind kind = entry.kind();
         if (kind == EntryKind.APPLICATION || kind == EntryKind.SUPERTYPE) {
             caller.require(Right.WRITE);
+        } else if (isRequestForStacks(entry, written)) {
+            caller.require(Right.READ); // as for the output in which the stacks arrive
+            caller.require(Right.WRITE);
         } else if (kind == EntryKind.WORKER_MESSAGE && caller.has(Right.RUN_JOBS)) {
             if (entry.isOf(OfferEntry.class)) {
                 throw caller.denied("write this offer", "its class is obsolete; upgrade the worker");
@@ -102,6 +105,14 @@ final class MemberEntryRules implements EntryRules {
             }
             checkMasterWrite(entry);
         }
+    }
+
+    private static boolean isRequestForStacks(EntryFields entry, NewEntry written) {
+        return entry.isOf(ControlEntry.class)
+                && entry.hasText("kind", ControlEntry.SHOW_STACKS)
+                && entry.isDecodable()
+                && written.leaseMillis() > 0
+                && written.leaseMillis() <= ControlEntry.STACKS_LEASE_MILLIS;
     }
 
     /** Masters show and avoid the worker that an entry names, so nobody may name a worker of another member. */

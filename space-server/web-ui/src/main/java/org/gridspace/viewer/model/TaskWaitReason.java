@@ -142,7 +142,7 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
             Requirements demand,
             Function<GridWorker, String> obstacle) {
         JobNeeds needs = demand.needs();
-        Optional<String> unmet = unmet(needs, workers);
+        Optional<String> unmet = unmet(demand, workers);
         if (unmet.isPresent()) {
             return bad(
                     wait + " " + unmet.get() + ".",
@@ -151,12 +151,12 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
                     "Start a worker that meets it, or change the options.");
         }
         Map<Boolean, List<GridWorker>> byAvailability = workers.stream()
-                .filter(worker ->
-                        needs == null || needs.lackOf(worker.attributes()).isEmpty())
+                .filter(worker -> needs == null
+                        || needs.lackOf(attributesFor(demand, worker)).isEmpty())
                 .collect(Collectors.partitioningBy(worker ->
                         worker.resting().isEmpty() && obstacle.apply(worker).isEmpty()));
         List<GridWorker> available = byAvailability.getOrDefault(true, List.of());
-        if (available.isEmpty() || unmet(needs, available).isPresent()) {
+        if (available.isEmpty() || unmet(demand, available).isPresent()) {
             return unavailable(wait, byAvailability.getOrDefault(false, List.of()), available.isEmpty(), obstacle);
         }
         String slots = QuantityFormat.count(slots(available), "slot", "slots");
@@ -169,10 +169,17 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
         return new TaskWaitReason(new JobVerdict(JobVerdict.WAITING, WaitDiagnosis.OK, says, evidence, ""), available);
     }
 
-    private static Optional<String> unmet(@Nullable JobNeeds needs, List<GridWorker> workers) {
+    private static Optional<String> unmet(Requirements demand, List<GridWorker> workers) {
+        JobNeeds needs = demand.needs();
         return needs == null
                 ? Optional.empty()
-                : needs.unmetBy(workers.stream().map(GridWorker::attributes).toList());
+                : needs.unmetBy(workers.stream()
+                        .map(worker -> attributesFor(demand, worker))
+                        .toList());
+    }
+
+    private static Map<String, String> attributesFor(Requirements demand, GridWorker worker) {
+        return JobNeeds.forJob(worker.attributes(), worker.owner().equals(demand.owner()));
     }
 
     /** @param isAll whether no suitable worker is available, rather than too few for a quorum */

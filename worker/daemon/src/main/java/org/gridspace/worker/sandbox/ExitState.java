@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +22,10 @@ final class ExitState {
 
     private static final int LINE_IN_MESSAGE = 200;
 
-    /** Exit code of a JVM that runs out of memory with {@code -XX:+ExitOnOutOfMemoryError}. */
-    private static final int JAVA_OUT_OF_MEMORY = 3;
+    /** Exit code of a JVM that crashes without a core dump. */
+    private static final int JAVA_CRASH = 1;
+
+    private static final int ABORT = 6;
 
     private final Process process;
     private final SandboxProfile profile;
@@ -32,6 +35,8 @@ final class ExitState {
     private final AtomicReference<@Nullable ExitReason> verdict = new AtomicReference<>();
     private volatile long beganNanos = System.nanoTime();
     private volatile boolean killed;
+    private volatile @Nullable String lastStack;
+    private volatile boolean finishesOnClose;
     private volatile BooleanSupplier wasKilledByCgroup = () -> false;
 
     /**
@@ -75,6 +80,39 @@ final class ExitState {
     /** Records output that the process has sent for its task. A process that sends too much is killed. */
     void printed(byte[] text) {
         tail.printed(text);
+    }
+
+    /** Returns the process's standard error. */
+    OutputTail tail() {
+        return tail;
+    }
+
+    /** Kills a process that is {@linkplain #ending ending} and has now reported where its task was. */
+    void killAt(String stack) {
+        lastStack = stack;
+        kill(ExitReason.CLOSED);
+    }
+
+    /** Makes {@link #close} give the process time to exit by itself. */
+    void letFinishOnClose() {
+        finishesOnClose = true;
+    }
+
+    /** Ends a process that is no longer needed. */
+    void close() {
+        try {
+            if (finishesOnClose) {
+                ending(ExitReason.CLOSED);
+                process.getOutputStream().close();
+                process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException e) {
+            finishesOnClose = false; // it has exited already
+        } finally {
+            kill(ExitReason.CLOSED);
+        }
     }
 
     /** Returns the last lines of output. */
@@ -122,6 +160,8 @@ final class ExitState {
             known = reasonFromExitCode(code);
         }
         verdict.set(known);
+        String trace = known.trace() != null ? known.trace() : lastStack != null ? lastStack : tail.stack();
+        known = new ExitReason(known.reason(), known.limit(), known.measured(), trace);
         List<String> lines = tail.lines();
         String last = lines.isEmpty()
                 ? ""
@@ -144,6 +184,15 @@ final class ExitState {
         if (signal == ExitSignalDecoder.XFSZ) {
             return ExitReason.measured(Resource.FILE_SIZE, "the kernel sent " + ExitSignalDecoder.displayName(signal));
         }
+        String usedUp = tail.outOfMemory();
+        if (usedUp != null && (code == JAVA_CRASH || signal == ABORT)) {
+            Resource limit = memoryLimit(usedUp);
+            return ExitReason.reported(
+                    limit,
+                    "its JVM ran out of memory (" + usedUp + "; the policy allows " + limit.format(profile.limit(limit))
+                            + ")",
+                    null);
+        }
         String crash = tail.crash();
         if (code != 0 && tail.outOfNativeMemory()) {
             return ExitReason.reported(
@@ -158,15 +207,6 @@ final class ExitState {
         }
         if (code == ChildMain.LIMIT) {
             return new ExitReason("terminated because a thread of its job reached a limit while no task was running");
-        }
-        String usedUp = tail.outOfMemory();
-        if (code == JAVA_OUT_OF_MEMORY && usedUp != null) {
-            Resource limit = memoryLimit(usedUp);
-            return ExitReason.reported(
-                    limit,
-                    "its JVM ran out of memory (" + usedUp + "; the policy allows " + limit.format(profile.limit(limit))
-                            + ")",
-                    null);
         }
         return new ExitReason("terminated with exit code " + code);
     }

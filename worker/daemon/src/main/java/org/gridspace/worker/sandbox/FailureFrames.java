@@ -1,5 +1,7 @@
 package org.gridspace.worker.sandbox;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.Frame;
 import org.gridspace.child.protocol.FrameType;
@@ -43,5 +45,14 @@ final class FailureFrames {
 
     private static @Nullable String cutOrNull(@Nullable String text, int most) {
         return text == null ? null : cut(text, most);
+    }
+
+    /** Decodes what an isolation check has reached. */
+    static List<String> findings(Frame frame) throws BadFrameException {
+        List<String> reached = new ArrayList<>();
+        for (int left = frame.number(); left > 0; left--) {
+            reached.add(frame.text());
+        }
+        return reached;
     }
 }

@@ -64,7 +64,7 @@ final class JvmOptions {
                 "-XX:CompileCommand=dontinline,org.gridspace.child.protocol.*::*",
                 "-XX:-UsePerfData",
                 "-XX:+DisableAttachMechanism",
-                "-XX:+ExitOnOutOfMemoryError",
+                "-XX:+CrashOnOutOfMemoryError", // unlike an exit, a crash reports the stack
                 "-XX:-CreateCoredumpOnCrash",
                 "-XX:+ErrorFileToStderr",
                 "-Xrs",
@@ -76,7 +76,11 @@ final class JvmOptions {
             options.add("-D" + SandboxProcessSettings.OWN_ASSERTIONS + "=true");
         }
         boolean isAtHome = startDirectory.equals(image.home());
-        if (image.archived() && isAtHome) {
+        // An agent makes the JVM read archived classes from their jars, whose relative paths do not outlast the start.
+        boolean hasAgent = DiagnosticOptions.areSet()
+                || Stream.concat(options.stream(), localOptions().stream())
+                        .anyMatch(option -> option.matches("-(java)?agent.*"));
+        if (image.archived() && isAtHome && !hasAgent) {
             options.add("-XX:SharedArchiveFile=" + SandboxImage.ARCHIVE);
             if (level.isolated()) { // relocation would make each process copy the archive (14 MB, 40 ms)
                 options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
@@ -146,6 +150,13 @@ final class JvmOptions {
      * they take precedence over all others.
      */
     static List<String> localOptions() {
+        return programsOptions().stream()
+                .filter(option -> !JvmArguments.isDebugger(option) && !JvmArguments.isRecording(option))
+                .toList();
+    }
+
+    /** Like {@link #localOptions}, together with the {@link DiagnosticOptions}. */
+    static List<String> programsOptions() {
         return Stream.iterate(0, number -> number + 1)
                 .map(number -> System.getProperty(JvmArguments.LOCAL_PROPERTY + number))
                 .takeWhile(Objects::nonNull)
@@ -173,9 +184,9 @@ final class JvmOptions {
         Path probe = Files.createTempFile(folder, "executable-", "", Os.mode(folder, "rwx------"));
         try {
             return Files.isExecutable(probe);
-} catch (SecurityException e) { // the worker's own policy does not let it ask
-return true;
-} finally {
+        } catch (SecurityException e) { // the worker's own policy does not let it ask
+            return true;
+        } finally {
             Files.delete(probe);
         }
     }

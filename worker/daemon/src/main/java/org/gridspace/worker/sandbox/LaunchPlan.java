@@ -224,11 +224,6 @@ final class LaunchPlan {
         return dropsRoot && SystemTools.isMapped(FIRST_USER + USERS) ? nextUser.getAndIncrement() : SHARED_USER;
     }
 
-    /** Returns the maximum memory of one sandbox process, in bytes. */
-    long memory() {
-        return limits.memory();
-    }
-
     /**
      * Returns the limits that every process has if {@code prlimit} is installed, keyed by their names in
      * {@code /proc/PID/limits}.

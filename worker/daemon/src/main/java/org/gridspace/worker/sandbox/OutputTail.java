@@ -7,6 +7,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class OutputTail implements Runnable {
     private static final int LINES = DeathCertificate.MAX_LINES;
     private static final int LINE = DeathCertificate.MAX_LINE;
+    private static final int MAX_NATIVE_LINE = 8_192;
     private static final int REASON = 100;
     /** Number of bytes charged for an empty frame, so that a process cannot send such frames indefinitely. */
     private static final int MIN_FRAME_COST = 1;
@@ -27,18 +32,31 @@ final class OutputTail implements Runnable {
     private static final String CRASH = "# A fatal error has been detected by the Java Runtime Environment:";
     private static final String FRAME_FOLLOWS = "# Problematic frame:";
     private static final String NATIVE = "# There is insufficient memory for the Java Runtime Environment";
-    private static final String OUT_OF_MEMORY = "Terminating due to java.lang.OutOfMemoryError: ";
+    private static final String OUT_OF_MEMORY = "Aborting due to java.lang.OutOfMemoryError: ";
+    private static final String FRAMES_FOLLOW = "Java frames:";
+
+    /** A line of a crash report that names an interpreted or a compiled method. */
+    private static final Pattern FRAME = Pattern.compile("[jJ] +(?:\\d+%? +)?(?:c[12] +|jvmci +)?([^ (]+)\\(.*");
+
+    private static final int MAX_FRAMES = 64;
+    private static final long OUTPUT_END_MILLIS = 200;
+    private static final String DEBUGGER = "Listening for transport ";
 
     private final InputStream in;
     private final long maxBytes;
     private final Runnable onExcess;
     private final Deque<String> lines = new ArrayDeque<>();
     private final StringBuilder line = new StringBuilder();
+    private final StringBuilder nativeLine = new StringBuilder(); // confined to the reading thread
     private final long slack;
     private long total; // guarded by this, as are the next two
     private @Nullable String outOfMemory;
     private boolean outOfNativeMemory;
     private @Nullable String crash;
+    private final List<String> frames = new ArrayList<>(); // of the thread that has crashed
+    private boolean isInFrames;
+    private boolean hasOutputEnded;
+    private volatile @Nullable Consumer<String> onNativeLine;
     private int reportLines; // lines of a crash report seen so far, or 0
 
     /**
@@ -63,10 +81,56 @@ final class OutputTail implements Runnable {
                 if (add(n)) {
                     onExcess.run();
                 }
-                take(new String(buffer, 0, n, StandardCharsets.UTF_8));
+                takeNative(new String(buffer, 0, n, StandardCharsets.UTF_8));
             }
         } catch (IOException e) {
             take("[its output could not be read to the end: " + e.getMessage() + "]");
+        }
+        if (!nativeLine.isEmpty()) {
+            endNativeLine(nativeLine.toString());
+        }
+    }
+
+    /** Sets the receiver of the lines that native code and other programs print, or null for none. */
+    void forwardTo(@Nullable Consumer<String> receiver) {
+        onNativeLine = receiver;
+    }
+
+    private void takeNative(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            boolean isEnd = c == SandboxProcessSettings.OUTPUT_ENDS;
+            if (c == '\n' || isEnd && !nativeLine.isEmpty()) {
+                endNativeLine(nativeLine.toString());
+                nativeLine.setLength(0);
+            } else if (!isEnd && nativeLine.length() < MAX_NATIVE_LINE) {
+                nativeLine.append(c);
+            }
+            if (isEnd) {
+                endOutput();
+            }
+        }
+    }
+
+    private void endNativeLine(String text) {
+        Consumer<String> receiver = onNativeLine;
+        if (endLine(text.substring(0, Math.min(text.length(), LINE))) && receiver != null) {
+            receiver.accept(text);
+        } else if (text.startsWith(DEBUGGER) && DiagnosticOptions.hasDebugger()) {
+            System.getLogger(OutputTail.class.getName()).log(System.Logger.Level.WARNING, text);
+        }
+    }
+
+    private synchronized void endOutput() {
+        hasOutputEnded = true;
+        notifyAll();
+    }
+
+    /** Waits briefly until the process has marked the end of the current task's output. */
+    synchronized void awaitEndOfOutput() throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(OUTPUT_END_MILLIS);
+        while (!hasOutputEnded && deadline - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
         }
     }
 
@@ -86,32 +150,35 @@ final class OutputTail implements Runnable {
     /** Resets the byte count at the start of a request. */
     synchronized void begin() {
         total = 0;
+        hasOutputEnded = false;
     }
 
     private synchronized void take(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '\n') {
-                endLine();
+                endLine(line.toString());
+                line.setLength(0);
             } else if (line.length() < LINE) {
                 line.append(c);
             }
         }
     }
 
-    private synchronized void endLine() {
-        String text = line.toString();
-        line.setLength(0);
+    /** Returns whether the line is ordinary output, rather than a message of the runtime or a part of a crash report. */
+    private synchronized boolean endLine(String text) {
         if (text.equals(SandboxProcessSettings.OUTPUT_BEGINS)) {
             lines.clear();
-            return;
+            return false;
         }
         int dying = text.lastIndexOf(OUT_OF_MEMORY);
         if (dying >= 0) {
             outOfMemory = DeathCertificate.cleaned(text.substring(dying + OUT_OF_MEMORY.length()), REASON);
-        }
-        if (reportLines > REPORT_LINES) {
-            return; // the rest of the report reveals details of this machine
+            reportLines = REPORT_LINES + 1; // nothing else has gone wrong
+            return false;
+        } else if (reportLines > REPORT_LINES) {
+            addFrame(text);
+            return false; // the rest of the report reveals details of this machine
         }
         outOfNativeMemory |= text.contains(NATIVE);
         if (reportLines > 0 || text.contains(CRASH) || text.contains(NATIVE)) {
@@ -124,13 +191,31 @@ final class OutputTail implements Runnable {
             }
             reportLines++;
             if (text.equals("#")) {
-                return; // only separates the parts of the report
+                return false; // only separates the parts of the report
             }
         }
         lines.addLast(DeathCertificate.cleaned(text, LINE));
         if (lines.size() > LINES) {
             lines.removeFirst();
         }
+        return reportLines == 0 && !text.equals("#");
+    }
+
+    private void addFrame(String text) {
+        Matcher frame = FRAME.matcher(text);
+        isInFrames = text.startsWith(FRAMES_FOLLOW)
+                || isInFrames && !text.isEmpty() && !text.contains("org.gridspace.child.");
+        if (isInFrames
+                && frames.size() < MAX_FRAMES
+                && frame.matches()
+                && !frame.group(1).contains("$$Lambda")) {
+            frames.add("\tat " + frame.group(1) + "(Unknown Source)");
+        }
+    }
+
+    /** Returns the stack of the thread in which the JVM has crashed or run out of memory, or null if it reported none. */
+    synchronized @Nullable String stack() {
+        return frames.isEmpty() ? null : "The thread that failed\n" + String.join("\n", frames);
     }
 
     /** Returns the last lines, oldest first. */

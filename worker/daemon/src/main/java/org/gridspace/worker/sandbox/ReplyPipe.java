@@ -33,6 +33,15 @@ final class ReplyPipe implements TaskRequestHandler.ReplyChannel {
         exitState.kill(new ExitReason(what));
     }
 
+    /** Asks the process where its threads are. May block. */
+    synchronized void showStacks() {
+        try {
+            out.begin(FrameType.SHOW_STACKS).send();
+        } catch (IOException e) {
+            exitState.kill(ExitReason.CLOSED);
+        }
+    }
+
     /** Tells the process that a task has been cancelled. May block. */
     synchronized void cancel(int task) {
         try {

@@ -42,10 +42,11 @@ public final class Sandbox implements AutoCloseable {
     private final SandboxLevel level;
     private final int java;
     private final List<String> missing;
+    private final Sizing sizing;
     private final SandboxCapacity capacity;
     private final SandboxResources resources;
     private final SandboxProcessFactory factory;
-    private final JobJvmOptions jobOptions;
+    private final ProcessKinds kinds;
     private final GenericObjectPool<SandboxProcess> pool;
     private final Semaphore borrowers;
     private volatile Runnable onMissingFile = () -> {};
@@ -53,18 +54,17 @@ public final class Sandbox implements AutoCloseable {
     private final ScheduledExecutorService refill =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("gridspace-sandbox-refill"));
 
-    private Sandbox(
-            SandboxLevelDetector.DetectedLevel found,
-            SandboxProcessContext context,
-            SandboxResources resources,
-            SandboxCapacity capacity,
-            SpareProcessTimeouts times) {
-        this.profile = context.profile();
+    private Sandbox(ProcessKinds kinds, SandboxResources resources, Sizing sizing, SpareProcessTimeouts times)
+            throws IOException {
+        SandboxLevelDetector.DetectedLevel found = kinds.detected();
+        this.kinds = kinds;
+        this.profile = kinds.plain();
         this.level = found.plan().level();
         this.java = found.plan().java();
         this.missing = List.copyOf(found.missing());
-        this.jobOptions = new JobJvmOptions(profile, level, java, JvmOptions.localOptions());
-        this.capacity = capacity;
+
+        this.sizing = sizing;
+        this.capacity = sizing.capacity();
         this.resources = resources;
         this.borrowers = new Semaphore(capacity.children());
         GenericObjectPoolConfig<SandboxProcess> config = new GenericObjectPoolConfig<>();
@@ -78,7 +78,7 @@ public final class Sandbox implements AutoCloseable {
         config.setMinEvictableIdleDuration(times.oldest());
         config.setNumTestsPerEvictionRun(-1);
         config.setJmxEnabled(false);
-        this.factory = resources.factory(found.plan(), context, resources.priority());
+        this.factory = kinds.factory(kinds.ofSpares());
         SandboxProcess probed = found.probed();
         if (probed != null && capacity.spares() > 0) {
             factory.adopt(probed);
@@ -133,14 +133,15 @@ public final class Sandbox implements AutoCloseable {
             @Nullable SandboxImage image,
             @Nullable DelegatedCgroup cgroup)
             throws PolicyProblem, IOException {
+        var capacity = SandboxCapacity.of(
+                config.slots(), config.maxChildren(), new KernelLimits(profile).memory(), config.memory());
         return open(
                 profile,
                 config.demanded(),
                 times,
                 image,
                 SandboxResources.open(profile, null, config.keepsInputs(), config.priority(), cgroup),
-                processBytes ->
-                        SandboxCapacity.of(config.slots(), config.maxChildren(), processBytes, config.memory()));
+                new Sizing(capacity, config.memory(), config.slots(), config.expectsOwner()));
     }
 
     /**
@@ -160,13 +161,15 @@ public final class Sandbox implements AutoCloseable {
                 image,
                 SandboxResources.open(
                         profile, resources.inputsOwner(), false, resources.priority(), resources.cgroup()),
-                processBytes -> new SandboxCapacity(capacity.children(), 0, processBytes));
+                new Sizing(
+                        new SandboxCapacity(capacity.children(), 0, capacity.childBytes()),
+                        sizing.memory(),
+                        sizing.slots(),
+                        false));
     }
 
-    /** Computes the capacity from the maximum memory of one process. */
-    private interface Sizing {
-        SandboxCapacity of(long processBytes) throws SandboxUnavailableException;
-    }
+    /** How many processes there may be, and what {@link SandboxConfig} says about their memory and their spare. */
+    private record Sizing(SandboxCapacity capacity, long memory, int slots, boolean expectsOwner) {}
 
     private static Sandbox open(
             SandboxProfile profile,
@@ -206,18 +209,18 @@ public final class Sandbox implements AutoCloseable {
         Path folder = resources.folder().path();
         SandboxImage found = given == null ? SandboxImage.find(folder, SystemTools.isRoot()) : given;
         SandboxImage image = RuntimeImageStager.readable(found, folder);
-        TaskNetwork network = TaskNetwork.of(profile, folder);
-        SandboxProcessContext context = SandboxProcessContext.of(profile, network, resources.watchdog());
-        SandboxLevelDetector.DetectedLevel level =
-                new SandboxLevelDetector(profile, network, image, context, resources).find(demanded);
+        var allowance = new OwnerAllowance(
+                profile,
+                sizing.memory(),
+                Math.min(sizing.slots(), sizing.capacity().children()));
+        var kinds = new ProcessKinds(profile, allowance, sizing.expectsOwner(), demanded, image, resources);
         resources.folder().rememberFiles(image.childJar(), () -> {
             if (given == null && !Files.exists(found.childJar())) {
                 SandboxImage.find(folder, SystemTools.isRoot()); // builds it again in the same place
             }
             RuntimeImageStager.readable(found, folder);
         });
-        SandboxCapacity capacity = sizing.of(level.plan().memory());
-        return new Sandbox(level, context, resources, capacity, times);
+        return new Sandbox(kinds, resources, sizing, times);
     }
 
     /** Returns the sandbox level at which the processes run. */
@@ -336,7 +339,7 @@ public final class Sandbox implements AutoCloseable {
      */
     public SandboxProcess borrow() throws IOException, InterruptedException {
         borrowers.acquire();
-        return lend();
+        return lend(List.of(), profile);
     }
 
     /** Like {@link #borrow()}, but returns null if no process becomes available within the timeout. */
@@ -352,23 +355,39 @@ public final class Sandbox implements AutoCloseable {
      */
     public @Nullable SandboxProcess borrow(Duration timeout, List<String> requested)
             throws IOException, InterruptedException {
-        List<String> granted = jobOptions.granted(requested);
-        if (!borrowers.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-            return null;
-        }
-        return granted.isEmpty() ? lend() : lendNew(granted, requested);
+        return borrow(timeout, requested, profile);
     }
 
-    private SandboxProcess lendNew(List<String> granted, List<String> requested) throws IOException {
+    /**
+     * Like {@link #borrow(Duration, List)}, for tasks that are proven to come from the worker's owner.
+     *
+     * @param wantedHeap the heap that the job asks for, in bytes, or 0
+     */
+    public @Nullable SandboxProcess borrowForOwner(Duration timeout, List<String> requested, long wantedHeap)
+            throws IOException, InterruptedException {
+        return borrow(timeout, requested, kinds.allowance().profileFor(wantedHeap));
+    }
+
+    /** Returns the memory that the tasks of the worker's owner get. */
+    public OwnerAllowance ownerAllowance() {
+        return kinds.allowance();
+    }
+
+    private @Nullable SandboxProcess borrow(Duration timeout, List<String> requested, SandboxProfile kind)
+            throws IOException, InterruptedException {
+        return borrowers.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS) ? lend(requested, kind) : null;
+    }
+
+    private SandboxProcess lend(List<String> requested, SandboxProfile kind) throws IOException, InterruptedException {
+        if (kind.equals(kinds.ofSpares()) && factory.fitsSpares(requested)) {
+            return lend();
+        }
         boolean borrowed = false;
         try {
-            SandboxProcess sandboxProcess;
-            try {
-                sandboxProcess = start(granted);
-            } catch (IOException e) { // a job's options must not make the worker look broken
-                LOG.log(Level.DEBUG, "Cannot start a sandbox process with a job's JVM options; trying without", e);
-                sandboxProcess = start(jobOptions.afterFailure(requested));
+            if (closed.get()) {
+                throw new IOException("the sandbox is closed");
             }
+            SandboxProcess sandboxProcess = kinds.factory(kind).startFor(requested);
             sandboxProcess.whenClosed(borrowers::release);
             sandboxProcess.onException(this::noteException);
             borrowed = true;
@@ -378,13 +397,6 @@ public final class Sandbox implements AutoCloseable {
                 borrowers.release();
             }
         }
-    }
-
-    private SandboxProcess start(List<String> options) throws IOException {
-        if (closed.get()) {
-            throw new IOException("the sandbox is closed");
-        }
-        return factory.start(options);
     }
 
     private SandboxProcess lend() throws IOException, InterruptedException {

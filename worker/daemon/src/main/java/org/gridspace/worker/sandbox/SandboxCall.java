@@ -19,6 +19,7 @@ final class SandboxCall {
     /** The time that a cancelled batch of a mapping gets to finish its current element. */
     private static final long CANCEL_GRACE_NANOS = 3_000_000_000L;
 
+    private static final long STACK_NANOS = 250_000_000;
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
     private final Thread caller = Thread.currentThread();
@@ -29,6 +30,8 @@ final class SandboxCall {
     private final AtomicBoolean over = new AtomicBoolean();
     private volatile long deadlineNanos;
     private volatile boolean sent;
+    private volatile boolean isCancelled;
+    private volatile boolean awaitsStack;
     private long cpuNanosAtStart = -1;
     private long nextCpuCheckNanos;
 
@@ -75,11 +78,14 @@ final class SandboxCall {
 
     /** Records that the next task of a batch has started. Each task gets the full wall time. */
     void startNextTask(long nowNanos) {
-        deadlineNanos = nowNanos + longestNanos;
+        if (!awaitsStack) {
+            deadlineNanos = nowNanos + longestNanos;
+        }
     }
 
     /** Shortens the remaining wall time of a cancelled task to a grace period. */
     void cancel() {
+        isCancelled = true;
         long graceEndNanos = System.nanoTime() + CANCEL_GRACE_NANOS;
         if (!isOverdue(graceEndNanos)) {
             deadlineNanos = graceEndNanos;
@@ -119,13 +125,18 @@ final class SandboxCall {
     /**
      * Kills the process if the call has exceeded a time limit or its caller was interrupted. Called by the watchdog.
      */
-    void check(long nowNanos, SandboxProfile profile, CpuTimeReader cpuTime, ExitState exitState) {
-        if (caller.isInterrupted()) {
+    void check(
+            long nowNanos, SandboxProfile profile, CpuTimeReader cpuTime, ExitState exitState, Runnable askForStack) {
+        if (awaitsStack) {
+            if (isOverdue(nowNanos)) {
+                exitState.kill(ExitReason.CLOSED); // the first reason stays
+            }
+        } else if (caller.isInterrupted()) {
             kill(exitState, ExitReason.INTERRUPTED);
         } else if (isOverdue(nowNanos)) {
-            kill(exitState, timeoutReason.get());
+            killAtLimit(exitState, timeoutReason.get(), askForStack);
         } else if (task && nowNanos - nextCpuCheckNanos >= 0) {
-            checkCpuTime(nowNanos, profile.limit(Resource.CPU_TIME), cpuTime.nanos(), exitState);
+            checkCpuTime(nowNanos, profile.limit(Resource.CPU_TIME), cpuTime.nanos(), exitState, askForStack);
         }
     }
 
@@ -133,7 +144,8 @@ final class SandboxCall {
      * Checks the CPU time. Each check costs about 100 µs, so after an initial baseline reading, the next check is
      * deferred until all cores together could have reached the limit.
      */
-    private void checkCpuTime(long nowNanos, long limitMillis, long usedNanos, ExitState exitState) {
+    private void checkCpuTime(
+            long nowNanos, long limitMillis, long usedNanos, ExitState exitState, Runnable askForStack) {
         if (cpuNanosAtStart < 0) {
             cpuNanosAtStart = usedNanos;
             long soonest = TimeUnit.MILLISECONDS.toNanos(limitMillis) / PROCESSORS;
@@ -143,8 +155,25 @@ final class SandboxCall {
         nextCpuCheckNanos = nowNanos + CPU_CHECK_NANOS;
         if (usedNanos - cpuNanosAtStart > TimeUnit.MILLISECONDS.toNanos(limitMillis)) {
             String reason = "its task used more than " + Resource.CPU_TIME.format(limitMillis) + " of CPU time";
-            kill(exitState, ExitReason.measured(Resource.CPU_TIME, reason));
+            killAtLimit(exitState, ExitReason.measured(Resource.CPU_TIME, reason), askForStack);
         }
+    }
+
+    /** A task first gets a moment to report where it is. */
+    private void killAtLimit(ExitState exitState, ExitReason reason, Runnable askForStack) {
+        if (!isRunning() || isCancelled) {
+            kill(exitState, reason);
+        } else if (end()) {
+            exitState.ending(reason);
+            deadlineNanos = System.nanoTime() + STACK_NANOS;
+            awaitsStack = true;
+            askForStack.run();
+        }
+    }
+
+    /** Returns whether the task has exceeded a limit, and is killed as soon as its stack has arrived. */
+    boolean awaitsStack() {
+        return awaitsStack;
     }
 
     private void kill(ExitState exitState, ExitReason reason) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param memory the maximum memory of all processes together in bytes, including spares; see {@link Sandbox#maxProcesses}
  * @param priority the priority of the processes relative to other programs
  * @param keepsInputs whether the input directory outlasts the sandbox
+ * @param expectsOwner whether the spare process is one for the tasks of the worker's owner
  */
 public record SandboxConfig(
         Path policyFile,
@@ -22,7 +23,8 @@ public record SandboxConfig(
         int maxChildren,
         long memory,
         ProcessPriority priority,
-        boolean keepsInputs) {
+        boolean keepsInputs,
+        boolean expectsOwner) {
     /** Validates the process counts and the memory limit. */
     public SandboxConfig {
         if (slots < 1 || maxChildren < slots || maxChildren > 1_000) {
@@ -33,6 +35,18 @@ public record SandboxConfig(
         if (memory < 1) {
             throw new IllegalArgumentException("the memory limit must be positive, not " + memory + " bytes");
         }
+    }
+
+    /** Creates a configuration whose spare process can run any task. */
+    public SandboxConfig(
+            Path policyFile,
+            @Nullable SandboxLevel demanded,
+            int slots,
+            int maxChildren,
+            long memory,
+            ProcessPriority priority,
+            boolean keepsInputs) {
+        this(policyFile, demanded, slots, maxChildren, memory, priority, keepsInputs, false);
     }
 
     /** Creates a configuration with the default priority. */

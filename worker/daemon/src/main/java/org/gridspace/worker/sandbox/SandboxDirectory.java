@@ -35,6 +35,9 @@ final class SandboxDirectory implements AutoCloseable {
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
+    /** The subdirectory for the files that differ for the tasks of the worker's owner. */
+    static final String OWNER = "owner";
+
     private static final String LOCK = "lock";
     private static final String INPUTS = "inputs";
     private static final String SCRATCH_PREFIX = "scratch-";
@@ -135,11 +138,13 @@ final class SandboxDirectory implements AutoCloseable {
                 if (required.contains(entry) && !entry.equals(runtimeJar) || isScratch(entry)) {
                     continue; // reading the lock file would release the lock
                 }
-                if (Files.isRegularFile(entry)) {
-                    contents.put(entry, Files.readAllBytes(entry));
-                }
                 try (Stream<Path> files = Files.walk(entry)) {
-                    files.forEach(required::add);
+                    for (Path file : files.toList()) {
+                        required.add(file);
+                        if (Files.isRegularFile(file) && (file.equals(entry) || entry.endsWith(OWNER))) {
+                            contents.put(file, Files.readAllBytes(file));
+                        }
+                    }
                 }
             }
         }
@@ -201,6 +206,7 @@ final class SandboxDirectory implements AutoCloseable {
         }
         for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
             if (!Files.exists(file.getKey())) {
+                SandboxLocation.create(file.getKey().resolveSibling(""));
                 Os.setMode(Files.write(file.getKey(), file.getValue()), "rw-r--r--");
             }
         }

@@ -156,7 +156,8 @@ final class SandboxLevelDetector {
         missing.computeIfAbsent(what, key -> EnumSet.noneOf(SandboxLevel.class)).add(level);
     }
 
-    private LaunchPlan plan(SandboxLevel level) throws PolicyProblem, IOException {
+    /** Returns the plan for a level, without probing it. */
+    LaunchPlan plan(SandboxLevel level) throws PolicyProblem, IOException {
         if (level.isolated() && !Os.isLinux()) {
             throw new SandboxUnavailableException(
                     "OS isolation and resource limits require Linux, but this is " + Os.describe());
@@ -178,7 +179,7 @@ final class SandboxLevelDetector {
                             : ""));
         }
         if (level.isolated()) {
-            Path folder = resources.folder().path();
+            Path folder = network.hostsFile().resolveSibling("");
             return LaunchPlan.isolated(
                     level,
                     profile,

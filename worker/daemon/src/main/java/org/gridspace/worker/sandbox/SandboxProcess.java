@@ -1,10 +1,8 @@
 package org.gridspace.worker.sandbox;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #close} and {@link #isAlive} may be called from any thread.
  */
 public final class SandboxProcess implements TaskRunner {
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT =
+            DiagnosticOptions.hasDebugger() ? Duration.ofDays(1) : Duration.ofMinutes(2);
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(15);
     private static final long CRASH_SECONDS = 5;
     private static final int SMALL_FRAME = 1 << 16;
@@ -41,14 +40,14 @@ public final class SandboxProcess implements TaskRunner {
     private final ExitState exitState;
     private final CpuTimeReader cpuTime;
     private final CpuBudget cpuBudget;
+    private final StackRequests stacks;
     private volatile @Nullable SandboxCall call;
     private @Nullable TaskRequestHandler currentPort;
     private @Nullable Frame unread; // the first frame of the task that runAhead has left running
     private long aheadSinceNanos; // the start of that task
     private volatile boolean isAhead;
     private long reportedNanos;
-    private final ByteArrayOutputStream parts = new ByteArrayOutputStream(0); // result, if there is no port
-    private int partBytes;
+    private final ResultParts parts;
     private Duration loaded = Duration.ZERO; // load time, charged to the first task
     private volatile @Nullable ResourceUsageMonitor usageMonitor; // set on load if usage is measured from outside
     private volatile @Nullable Runnable whenClosed;
@@ -64,6 +63,8 @@ public final class SandboxProcess implements TaskRunner {
         this.cpuTime = new CpuTimeReader(process.toHandle());
         this.heartbeat = new ProcessLivenessTracker(new FrameOutput(process.getOutputStream()));
         this.exitState = new ExitState(process, context, heartbeat);
+        this.parts = new ResultParts(context.settings().resultBytes());
+        this.stacks = new StackRequests(new ReplyPipe(process.getOutputStream(), exitState), context.watchdog());
         this.cpuBudget = new CpuBudget(cpuTime, context.profile().cpuTime().toNanos());
     }
 
@@ -127,12 +128,7 @@ public final class SandboxProcess implements TaskRunner {
                 SMALL_FRAME,
                 FrameType.EXAMINED);
         try {
-            int count = frame.number();
-            List<String> reached = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                reached.add(frame.text());
-            }
-            return reached;
+            return FailureFrames.findings(frame);
         } catch (BadFrameException e) {
             throw protocolViolation(e);
         }
@@ -281,6 +277,7 @@ public final class SandboxProcess implements TaskRunner {
         }
         currentPort = port;
         port.begin(new ReplyPipe(process.getOutputStream(), exitState));
+        exitState.tail().forwardTo(port::onNativeOutput);
         try {
             UUID job = port.job();
             return run(
@@ -290,6 +287,7 @@ public final class SandboxProcess implements TaskRunner {
                             .number(port.number()),
                     task);
         } finally {
+            exitState.tail().forwardTo(null);
             currentPort = null;
             port.end();
         }
@@ -370,7 +368,6 @@ public final class SandboxProcess implements TaskRunner {
             throw new IllegalArgumentException("the task is too large: " + task.length + " bytes");
         }
         parts.reset();
-        partBytes = 0;
         boolean hasStarted = unread != null;
         SandboxCall running = SandboxCall.task(
                 context.profile(), hasStarted ? Duration.ofNanos(System.nanoTime() - aheadSinceNanos) : loaded);
@@ -386,6 +383,8 @@ public final class SandboxProcess implements TaskRunner {
             });
             if (reply.type() == FrameType.LIMIT) {
                 throw limit(reply);
+            } else if (context.profile().isUnconfined() && !hasStarted) {
+                exitState.tail().awaitEndOfOutput();
             }
             return reply(reply);
         } catch (BadFrameException e) {
@@ -398,27 +397,13 @@ public final class SandboxProcess implements TaskRunner {
     private TaskReply reply(Frame frame) throws BadFrameException {
         if (frame.type() == FrameType.RETURNED) {
             reportedNanos += frame.longNumber();
-            byte[] value = frame.rest();
-            count(value);
-            if (parts.size() == 0) {
-                return new TaskReply.Returned(value);
-            }
-            parts.writeBytes(value);
-            return new TaskReply.Returned(parts.toByteArray());
+            return new TaskReply.Returned(parts.finish(frame.rest()));
         }
         TaskReply reply = FailureFrames.reply(frame);
         if (reply instanceof TaskReply.Threw threw) {
             onException.accept(threw);
         }
         return reply;
-    }
-
-    private void count(byte[] ofResult) throws BadFrameException {
-        partBytes += ofResult.length;
-        if (partBytes > context.settings().resultBytes()) {
-            throw new BadFrameException(
-                    "result larger than " + context.settings().resultBytes() + " bytes");
-        }
     }
 
     /** Handles the process's report that it has reached a limit and is exiting. */
@@ -480,14 +465,7 @@ public final class SandboxProcess implements TaskRunner {
             } else if (frame.type() == FrameType.PONG) {
                 heartbeat.pong(frame);
             } else if (frame.type() == FrameType.PART) {
-                frame.requireAtMost(SandboxProcessSettings.RESULT_PART_BYTES);
-                byte[] part = frame.rest();
-                count(part);
-                if (port == null) {
-                    parts.writeBytes(part);
-                } else {
-                    port.onResultPart(part);
-                }
+                parts.add(frame, port);
             } else if (frame.type() == FrameType.PRINTED) {
                 frame.requireAtMost(Long.BYTES + SandboxProcessSettings.MAX_OUTPUT_FRAME_BYTES);
                 printed(frame.longNumber(), frame.rest(), port);
@@ -504,7 +482,26 @@ public final class SandboxProcess implements TaskRunner {
             throw exitState.awaitDeath();
         }
         heartbeat.beat();
-        return frame;
+        if (frame.type() != FrameType.STACKS) {
+            return frame;
+        }
+        String text = stacks.receive(frame);
+        SandboxCall running = call;
+        if (running != null && running.awaitsStack()) {
+            exitState.killAt(text);
+            throw exitState.awaitDeath();
+        }
+        return read(longest);
+    }
+
+    @Override
+    public void showStacks(Consumer<String> receiver) {
+        stacks.ask(receiver);
+    }
+
+    /** Lets the process write its flight recording when it is closed. */
+    void letFinishOnClose() {
+        exitState.letFinishOnClose();
     }
 
     private void printed(long leftOut, byte[] text, @Nullable TaskRequestHandler port) throws BadFrameException {
@@ -532,14 +529,14 @@ public final class SandboxProcess implements TaskRunner {
         if (current == null) {
             return false;
         }
-        current.check(nowNanos, context.profile(), cpuTime, exitState);
+        current.check(nowNanos, context.profile(), cpuTime, exitState, stacks::ask);
         if (current.isRunning() && (isAhead ? heartbeat.isDue(nowNanos, SLOW_TASK_NANOS) : heartbeat.isDue(nowNanos))) {
             heartbeat.announce(nowNanos);
             context.watchdog().runOnHelperThread(heartbeat::ping);
-        } else if (heartbeat.isStuck(nowNanos)) {
+        } else if (heartbeat.isStuck(nowNanos) && !DiagnosticOptions.hasDebugger()) {
             exitState.kill(new ExitReason("stopped reading its input"));
         }
-        if (heartbeat.isSilent(nowNanos)) {
+        if (heartbeat.isSilent(nowNanos) && !DiagnosticOptions.hasDebugger()) {
             exitState.kill(new ExitReason("did not respond for 25 s and may have been suspended"));
         }
         return true;
@@ -568,7 +565,7 @@ public final class SandboxProcess implements TaskRunner {
     /** Kills the process. Idempotent. */
     @Override
     public void close() {
-        exitState.kill(ExitReason.CLOSED);
+        exitState.close();
         context.watchdog().remove(this);
         Runnable action = whenClosed;
         whenClosed = null;

@@ -1,8 +1,11 @@
 package org.gridspace.worker.sandbox;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -17,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * a job needs one. Thread-safe.
  */
 final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess> {
+    private static final Logger LOG = System.getLogger(SandboxProcessFactory.class.getName());
+
+    private final JobJvmOptions jobOptions;
+    private final DiagnosticOptions diagnostics = new DiagnosticOptions();
     private final LaunchPlan plan;
     private final SandboxResources resources;
     private final CleanupProcess cleanupProcess;
@@ -34,6 +41,31 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         this.cleanupProcess = resources.cleanupProcess();
         this.folder = resources.folder().path();
         this.context = context;
+        this.jobOptions = new JobJvmOptions(context.profile(), plan.level(), plan.java(), JvmOptions.localOptions());
+    }
+
+    /** Returns whether a job that asks for the given JVM options can use a spare process. */
+    boolean fitsSpares(List<String> requested) {
+        return jobOptions.granted(requested).isEmpty() && !DiagnosticOptions.areSet();
+    }
+
+    /** Starts a process for a job, with those of the requested JVM options that it may have. */
+    SandboxProcess startFor(List<String> requested) throws IOException {
+        List<String> options = new ArrayList<>(jobOptions.granted(requested));
+        options.addAll(diagnostics.next());
+        try {
+            return diagnostics.started(start(options), options);
+        } catch (IOException e) { // a job's options must not make the worker look broken
+            if (options.isEmpty()) {
+                throw e;
+            }
+            LOG.log(
+                    DiagnosticOptions.areSet() ? Level.WARNING : Level.DEBUG,
+                    "Cannot start a sandbox process with the JVM options " + options + "; trying without: "
+                            + e.getMessage());
+            return start(
+                    DiagnosticOptions.areSet() ? jobOptions.granted(requested) : jobOptions.afterFailure(requested));
+        }
     }
 
     /** Makes the next call of {@link #create} return a running process that has not loaded any job. */
@@ -47,8 +79,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         return unused != null ? unused : start(List.of());
     }
 
-    /** Starts a process with additional JVM options, which {@link JobJvmOptions} must have granted. */
-    SandboxProcess start(List<String> jobOptions) throws IOException {
+    private SandboxProcess start(List<String> options) throws IOException {
         cleanupProcess.ensureRunning();
         resources.restoreFiles();
         BooleanSupplier seesInputs = resources.inputsOwner().watchInputs();
@@ -59,7 +90,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
                 .starter()
                 .start(
                         plan.directory(),
-                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, jobOptions)),
+                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, options)),
                         context.profile().isUnconfined());
         SandboxProcessContext own = context.at(plan.level(), scratch);
         if (isOutside(scratch)) {
@@ -116,11 +147,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         try {
             DirectoryTreeDeleter.delete(scratch);
         } catch (IOException e) {
-            System.getLogger(SandboxProcessFactory.class.getName())
-                    .log(
-                            System.Logger.Level.DEBUG,
-                            "Cannot delete " + scratch + "; it stays until the sandbox is closed",
-                            e);
+            LOG.log(Level.DEBUG, "Cannot delete " + scratch + "; it stays until the sandbox is closed", e);
         }
     }
 

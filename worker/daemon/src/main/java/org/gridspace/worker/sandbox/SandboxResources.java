@@ -40,7 +40,8 @@ record SandboxResources(
             @Nullable DelegatedCgroup cgroup)
             throws IOException {
         SandboxDirectory folder = SandboxDirectory.planned(
-                profile.paths().stream().map(GrantedPath::path).toList());
+                (profile.owner() == null ? profile : profile.owner().profile())
+                        .paths().stream().map(GrantedPath::path).toList());
         CleanupProcess cleanupProcess =
                 CleanupProcess.of(folder.path()); // first, so that a kill from now on leaves nothing behind
         try {

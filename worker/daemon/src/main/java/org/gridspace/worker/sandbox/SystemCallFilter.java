@@ -121,7 +121,10 @@ final class SystemCallFilter {
         if (processor == null) {
             throw new SandboxUnavailableException("there is no system call filter for the CPU architecture " + name);
         }
-        return Files.write(folder.resolve("system-calls.bpf"), program(processor, reach));
+        Path file = folder.resolve("system-calls.bpf");
+        return Files.exists(file)
+                ? file
+                : Files.write(file, program(processor, reach)); // a starting process may be reading it
     }
 
     static byte[] program(Processor processor, Reach reach) {

@@ -85,13 +85,17 @@ record TaskNetwork(
         }
         Path hosts = readable(Files.writeString(folder.resolve("hosts"), names));
         if (profile.hosts().isEmpty()) {
-            return new TaskNetwork(profile.everythingInside() ? Reach.INSIDE : Reach.NOWHERE, permits, hosts, null);
+            return new TaskNetwork(
+                    profile.everythingInside() || DiagnosticOptions.hasDebugger() ? Reach.INSIDE : Reach.NOWHERE,
+                    permits,
+                    hosts,
+                    null);
         }
         for (String file : List.of(hosts.toString(), HOSTS_FILE)) {
             permits.add(new PermissionSpec("java.io.FilePermission", file, "read")); // read with the task's permissions
         }
         Path six = any6 ? readable(Files.writeString(folder.resolve("if_inet6"), LOOPBACK_6)) : null;
-        return new TaskNetwork(Reach.HOSTS, permits, hosts, six);
+        return new TaskNetwork(DiagnosticOptions.hasDebugger() ? Reach.INSIDE : Reach.HOSTS, permits, hosts, six);
     }
 
     private static Path readable(Path file) throws IOException {
@@ -121,9 +125,9 @@ record TaskNetwork(
         return addresses;
     }
 
-    /** Returns whether tasks can reach other machines. */
+    /** Returns whether tasks can reach other machines. A debugger needs the machine's network, with all kinds of sockets. */
     boolean granted() {
-        return reach == Reach.HOSTS;
+        return reach == Reach.HOSTS || DiagnosticOptions.hasDebugger();
     }
 
     /** Returns the network options for bubblewrap. */

@@ -76,6 +76,9 @@ public interface TaskRequestHandler {
      */
     void onOutput(byte[] text, long leftOut);
 
+    /** Receives a line that native code or another program has printed while the task was running, on any thread. */
+    default void onNativeOutput(String line) {}
+
     /** Called when the task has ended, with any outcome. Withdraws all unanswered requests. */
     void end();
 }

@@ -49,6 +49,9 @@ public interface TaskRunner extends AutoCloseable {
         close();
     }
 
+    /** Asks where the running task is, without blocking. The receiver may never be called. */
+    default void showStacks(Consumer<String> receiver) {}
+
     /** Stops the current task and runs no further tasks. Idempotent. */
     @Override
     void close();

@@ -111,7 +111,13 @@ public enum FrameType {
      * To the sandbox process, at any time: the task with the given number has been cancelled. A batch of a mapping then
      * returns after its current element. For any other running task, the process exits.
      */
-    CANCEL;
+    CANCEL,
+
+    /** To the sandbox process, at any time: report where the job's threads are. Empty. */
+    SHOW_STACKS,
+
+    /** To the worker: the reply to {@link #SHOW_STACKS}. Contains the stack traces as text. */
+    STACKS;
 
     private static final FrameType[] ALL = values();
 

@@ -71,6 +71,12 @@ public record SandboxProcessSettings(
     /** See {@link #MOVED_PIPES}. */
     public static final int OUTPUT_PIPE = 5;
 
+    /** The system property that is set if the process must write a flight recording before it exits. */
+    public static final String RECORDED = "gridspace.sandbox.recorded";
+
+    /** The character on standard error with which an {@linkplain #UNCONFINED unconfined} process ends a task's output. */
+    public static final char OUTPUT_ENDS = 2;
+
     /** The system property that is set if the process runs under bubblewrap. */
     public static final String ISOLATED = "gridspace.sandbox.isolated";
 

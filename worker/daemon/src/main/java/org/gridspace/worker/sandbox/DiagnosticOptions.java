@@ -1,0 +1,56 @@
+package org.gridspace.worker.sandbox;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.gridspace.child.protocol.SandboxProcessSettings;
+import org.gridspace.common.JvmArguments;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JVM options with which a program debugs or records its own tasks. Only the processes of jobs get them, because a
+ * probe or a spare process would take the debugger's port or the recording's file. Thread-safe.
+ */
+final class DiagnosticOptions {
+    private static final List<String> ALL = JvmOptions.programsOptions().stream()
+            .filter(option -> !JvmOptions.localOptions().contains(option))
+            .toList();
+
+    private int recordings; // guarded by this, as is the next field
+    private @Nullable SandboxProcess debugged;
+
+    static boolean areSet() {
+        return !ALL.isEmpty();
+    }
+
+    static boolean hasDebugger() {
+        return ALL.stream().anyMatch(JvmArguments::isDebugger);
+    }
+
+    /** Returns the options of the next process. One process at a time has the debugger, and each has its own recording. */
+    synchronized List<String> next() {
+        List<String> options = new ArrayList<>();
+        for (String option : ALL) {
+            if (JvmArguments.isRecording(option)) {
+                options.add(
+                        ++recordings == 1
+                                ? option
+                                : option.replaceFirst("(filename=[^,]*?)(\\.jfr)?(,|$)", "$1-" + recordings + "$2$3"));
+                options.add("-D" + SandboxProcessSettings.RECORDED + "=true");
+            } else if (debugged == null || !debugged.isAlive()) {
+                options.add(option);
+            }
+        }
+        return options;
+    }
+
+    /** Records that a process has started with the given options, and returns it. */
+    synchronized SandboxProcess started(SandboxProcess process, List<String> options) {
+        if (options.stream().anyMatch(JvmArguments::isDebugger)) {
+            debugged = process;
+        }
+        if (options.stream().anyMatch(JvmArguments::isRecording)) {
+            process.letFinishOnClose();
+        }
+        return process;
+    }
+}

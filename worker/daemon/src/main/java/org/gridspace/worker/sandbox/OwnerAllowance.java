@@ -1,0 +1,60 @@
+package org.gridspace.worker.sandbox;
+
+import org.gridspace.policy.OwnerGrant;
+import org.gridspace.policy.Resource;
+import org.gridspace.policy.SandboxProfile;
+
+/**
+ * Divides a worker's memory among the running tasks of its owner. Each counts with its heap and with the overhead of a
+ * stranger's process, not with the sum of its other limits, which tasks rarely reach. Immutable.
+ */
+public final class OwnerAllowance {
+    private static final long MEBI = 1 << 20;
+    private static final long MAX_HEAP = 1L << 40;
+
+    private final SandboxProfile profile;
+    private final boolean hasShare;
+    private final long plainHeap;
+    private final long overhead;
+    private final long memory;
+    private final int slots;
+
+    /** @param memory the memory of all processes together, in bytes */
+    public OwnerAllowance(SandboxProfile policy, long memory, int slots) {
+        OwnerGrant grant = policy.owner();
+        this.profile = grant == null ? policy : grant.profile();
+        this.hasShare = grant != null && grant.hasShare() && memory != Long.MAX_VALUE;
+        this.plainHeap = policy.limit(Resource.MEMORY);
+        this.overhead = new KernelLimits(policy).memory() - plainHeap - JvmOptions.youngBytes(plainHeap);
+        this.memory = memory;
+        this.slots = slots;
+    }
+
+    /** Returns the largest heap that a job can ask for, in bytes. */
+    public long maxHeap() {
+        return heapOf(slots);
+    }
+
+    /** Returns the heap of a task that occupies the given number of slots. */
+    private long heapOf(int width) {
+        long room = memory / slots * width - overhead;
+        long heap = Math.min(MAX_HEAP, room - JvmOptions.youngBytes(Math.max(0, room / 9 * 8))) / MEBI * MEBI;
+        return Math.max(profile.limit(Resource.MEMORY), hasShare ? heap : 0);
+    }
+
+    /** Returns the number of slots that a task occupies if its job asks for a heap of the given size, or for none with 0. */
+    public int slotsFor(long wantedHeap) {
+        long heap = Math.max(heapOf(1), Math.min(wantedHeap, maxHeap()));
+        long bytes = heap + JvmOptions.youngBytes(heap) + overhead - MEBI;
+        return heap <= plainHeap ? 1 : (int) Math.min(slots, (bytes - 1) / (memory / slots) + 1);
+    }
+
+    /** Returns the profile of such a task. As in any JVM, direct buffers may be as large as a shared heap. */
+    public SandboxProfile profileFor(long wantedHeap) {
+        long heap = Math.max(heapOf(slotsFor(wantedHeap)), Math.min(wantedHeap, maxHeap()));
+        return hasShare
+                ? profile.with(Resource.MEMORY, heap)
+                        .with(Resource.DIRECT_MEMORY, Math.max(heap, profile.limit(Resource.DIRECT_MEMORY)))
+                : profile;
+    }
+}

@@ -1,0 +1,53 @@
+package org.gridspace.worker.sandbox;
+
+import java.io.ByteArrayOutputStream;
+import org.gridspace.child.protocol.BadFrameException;
+import org.gridspace.child.protocol.Frame;
+import org.gridspace.child.protocol.SandboxProcessSettings;
+import org.jspecify.annotations.Nullable;
+
+/** Receives the parts of one task's result at a time, and enforces the limit on its size. Confined to one thread. */
+final class ResultParts {
+    private final int maxBytes;
+    private final ByteArrayOutputStream kept = new ByteArrayOutputStream(0);
+    private int bytes;
+
+    ResultParts(int maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** Begins the next result. */
+    void reset() {
+        kept.reset();
+        bytes = 0;
+    }
+
+    /** Passes a part to the task's handler, or keeps it if there is none. */
+    void add(Frame frame, @Nullable TaskRequestHandler handler) throws BadFrameException {
+        frame.requireAtMost(SandboxProcessSettings.RESULT_PART_BYTES);
+        byte[] part = count(frame.rest());
+        if (handler == null) {
+            kept.writeBytes(part);
+        } else {
+            handler.onResultPart(part);
+        }
+    }
+
+    /** Returns the parts that were kept, followed by the last one. */
+    byte[] finish(byte[] last) throws BadFrameException {
+        count(last);
+        if (kept.size() == 0) {
+            return last;
+        }
+        kept.writeBytes(last);
+        return kept.toByteArray();
+    }
+
+    private byte[] count(byte[] part) throws BadFrameException {
+        bytes += part.length;
+        if (bytes > maxBytes) {
+            throw new BadFrameException("result larger than " + maxBytes + " bytes");
+        }
+        return part;
+    }
+}
