@@ -23,6 +23,7 @@
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-tracker</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-worker</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 

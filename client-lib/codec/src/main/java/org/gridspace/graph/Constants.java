@@ -46,6 +46,16 @@ final class Constants {
         return outer == null ? type : outer;
     }
 
+    /** Returns whether a class declares a static final field of exactly its own type. */
+    static boolean hasOwn(Class<?> type) {
+        for (Field field : FIELDS.get(type)) {
+            if (field.getType() == type) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the static final field of {@code home} that holds the object, or null if there is none. */
     static @Nullable Field fieldOf(Object object, Class<?> home) {
         for (Field field : FIELDS.get(home)) {

@@ -35,6 +35,7 @@ final class GraphWriter {
     private final Output out;
     private final WriteHooks writeHooks;
     private final StandInSelector standInSelector;
+    private final ObjectGraph.@Nullable Replacer replacer = ObjectGraph.replacer();
     private final ClassDescriptorWriter classes;
 
     /** Null if the reader may run all deserialization methods. */
@@ -373,7 +374,8 @@ final class GraphWriter {
         isReplacedByHooks = first != original;
         Object object = first;
         while (object != null) {
-            Object standIn = standInSelector.of(object, path);
+            Object standIn = replacer == null ? object : replacer.replace(object);
+            standIn = standIn == object ? standInSelector.of(object, path) : standIn;
             if (standIn != object) {
                 return standIn;
             }

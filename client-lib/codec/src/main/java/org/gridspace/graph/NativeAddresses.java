@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * a native method. Stateless.
  */
 final class NativeAddresses {
-    static final String ADVICE = "create it where it is used, and send its contents as an array or a ByteBuffer";
+    static final String OR_KRYO = ", or register a serializer with the job option kryoSerializer";
+    static final String ADVICE =
+            "create it where it is used, and send its contents as an array or a ByteBuffer" + OR_KRYO;
 
     private static final Set<String> WORDS =
             Set.of("addresses", "addrs", "handle", "handles", "native", "peer", "pointer", "pointers", "ptrs");

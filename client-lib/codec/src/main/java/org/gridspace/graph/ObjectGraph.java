@@ -13,9 +13,35 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Serializes and deserializes an object together with all objects reachable from it. Thread-safe and stateless. */
+/** Serializes and deserializes an object together with all objects reachable from it. Thread-safe. */
 public final class ObjectGraph {
+    private static final ThreadLocal<@Nullable Replacer> REPLACER = new ThreadLocal<>();
+    private static volatile @Nullable Replacer replacerOfProcess;
+
     private ObjectGraph() {}
+
+    /** Replaces the objects for which a job has its own serializers, in all graphs, whatever their hooks. */
+    public interface Replacer {
+        /** Returns the object to write, which is usually the given one. */
+        Object replace(Object object) throws IOException;
+    }
+
+    /** Sets the replacer of the calling thread, or null for none, and returns the previous one. */
+    public static @Nullable Replacer replaceOnThread(@Nullable Replacer replacer) {
+        Replacer before = REPLACER.get();
+        REPLACER.set(replacer);
+        return before;
+    }
+
+    /** Sets the replacer of a process that serves one job. */
+    public static void replaceInProcess(Replacer replacer) {
+        replacerOfProcess = replacer;
+    }
+
+    static @Nullable Replacer replacer() {
+        Replacer ofProcess = replacerOfProcess;
+        return ofProcess != null ? ofProcess : REPLACER.get();
+    }
 
     /**
      * Writes a graph to a stream.

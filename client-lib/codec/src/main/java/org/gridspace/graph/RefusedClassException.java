@@ -20,6 +20,18 @@ public final class RefusedClassException extends ObjectStreamException {
         problem = type.getName() + " " + reason;
     }
 
+    private RefusedClassException(String problem) {
+        super(problem);
+        this.problem = problem;
+    }
+
+    /** Returns the refusal of an object that has a Kryo serializer. */
+    static RefusedClassException ofKryo(Class<?> type) {
+        return new RefusedClassException(
+                type.getName()
+                        + " has a Kryo serializer, which never reads the bytes of an untrusted worker. Return its content instead, or use the job option trustedWorkersOnly()");
+    }
+
     /** Returns the message without the job option, for data that belongs to no job. */
     public String problem() {
         return problem;

@@ -62,6 +62,9 @@ final class StandInSelector {
         NONE,
         /** The object is sent by name if it is a library constant. */
         CONSTANT,
+
+        /** A serializable class that is compared by identity and has a constant of its own type. */
+        SINGLETON,
         LAMBDA,
         NAMED,
         BUFFER,
@@ -117,7 +120,12 @@ final class StandInSelector {
         } else if (UnsendableTypes.advice(type) != null && !replacesItself(type)) {
             return Rule.REFUSED;
         }
-        return Serializable.class.isAssignableFrom(type) && !type.isArray() ? Rule.NONE : Rule.CONSTANT;
+        if (!Serializable.class.isAssignableFrom(type) || type.isArray()) {
+            return Rule.CONSTANT;
+        }
+        return !ClassLayout.isJdk(type) && Constants.hasOwn(type) && isComparedByIdentity(type)
+                ? Rule.SINGLETON
+                : Rule.NONE;
     }
 
     /**
@@ -140,6 +148,14 @@ final class StandInSelector {
     Object of(Object object, Deque<PendingObject> path) throws IOException {
         return switch (RULES.get(object.getClass())) {
             case NONE -> isLibraryMarker(object, path) ? constant(object, path) : object;
+            case SINGLETON -> {
+                if (skipper == null
+                        && writeHooks.separatesCyclicConstants()
+                        && writeHooks.isLibrary(object.getClass())) {
+                    yield CyclicConstant.of(object);
+                }
+                yield isLibraryMarker(object, path) ? constant(object, path) : object;
+            }
             case CONSTANT -> constant(object, path);
             case LAMBDA -> {
                 Object constant = constant(object, path);
@@ -194,7 +210,7 @@ final class StandInSelector {
     /** Returns whether there is a special rule for the instances of a class, apart from that for constants. */
     static boolean hasOwnStandIn(Class<?> type) {
         Rule rule = RULES.get(type);
-        return rule != Rule.NONE && rule != Rule.CONSTANT;
+        return rule != Rule.NONE && rule != Rule.SINGLETON && rule != Rule.CONSTANT;
     }
 
     static boolean isComparedByIdentity(Class<?> type) {

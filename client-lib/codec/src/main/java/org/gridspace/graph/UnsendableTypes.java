@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class UnsendableTypes {
     private static final String OPEN = "open it in the task";
     private static final String THREADS = "start it in the task; tasks may create threads";
-    private static final String NATIVE = "it holds native memory; create it in the task";
+    private static final String NATIVE = "it holds native memory; create it in the task" + NativeAddresses.OR_KRYO;
     private static final String OFF_HEAP = "it is off-heap memory; " + NativeAddresses.ADVICE;
     private static final String RESULT = "call get() first and pass the result to the task";
     private static final String SHARED =
@@ -57,8 +57,8 @@ final class UnsendableTypes {
         {"java.net.URLConnection", OPEN},
         {"java.net.http.HttpClient", "create it in the task"},
         {"java.util.zip.ZipFile", OPEN},
-        {"java.util.zip.Inflater", "create it in the task"},
-        {"java.util.zip.Deflater", "create it in the task"},
+        {"java.util.zip.Inflater", NATIVE},
+        {"java.util.zip.Deflater", NATIVE},
         {"java.lang.Process", "start it in the task"},
         {"java.lang.ProcessHandle", "start it in the task"},
         {"java.lang.ClassLoader", "refer to the class directly in the task, whose class loader will find it"},

@@ -87,6 +87,11 @@ public interface WriteHooks {
         return null;
     }
 
+    /** Returns whether the reader knows {@code CyclicConstant}, which the previous release does not. */
+    default boolean separatesCyclicConstants() {
+        return false;
+    }
+
     /** Returns whether the reader gets the value of a static field from this process instead of from its initializer. */
     default boolean sendsValueOf(Field field) {
         return false;

@@ -18,6 +18,7 @@ import org.gridspace.code.ProgramJvm;
 import org.gridspace.code.PropertySelection;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.graph.DifferenceWarnings;
+import org.gridspace.graph.KryoSerializers;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.job.JobKey;
 import org.gridspace.travel.ClassPathEntry;
@@ -189,6 +190,9 @@ final class ClassPathPublisher {
             made.put(
                     ProgramEnvironment.VARIABLES_FILE,
                     ProgramEnvironment.variables(options.trust().variables()));
+            if (!options.kryoSerializers().isEmpty()) {
+                made.put(KryoSerializers.FILE, new KryoSerializers(options.kryoSerializers()).encode());
+            }
             if (options.failOnWarnings()) {
                 made.put(WarningReceiver.FAILS_FILE, new byte[0]);
             }

@@ -16,6 +16,8 @@ import org.gridspace.code.LargeValueRegistry;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.SharedValues;
 import org.gridspace.failure.RequestDenied;
+import org.gridspace.graph.KryoSerializers;
+import org.gridspace.graph.ObjectGraph;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.InputEntry;
@@ -52,6 +54,7 @@ final class JobEntryWriter {
     private final BroadcastRegistry broadcasts = new BroadcastRegistry();
     private final ClassPathPublisher program;
     private final JobWarnings warnings;
+    private final ObjectGraph.@Nullable Replacer serializers;
     private final Object sendLock = new Object();
 
     private volatile @Nullable String inputListHash;
@@ -83,6 +86,7 @@ final class JobEntryWriter {
         this.program =
                 new ClassPathPublisher(uploader, options, session.shippingMode() == ProgramTravel.LOCAL, trusted.key());
         this.warnings = new JobWarnings(options.failOnWarnings());
+        this.serializers = options.kryoSerializers().isEmpty() ? null : KryoSerializers.of(options.kryoSerializers());
     }
 
     /**
@@ -154,8 +158,7 @@ final class JobEntryWriter {
      * @throws IllegalArgumentException if the task cannot be serialized
      */
     PackedTask pack(Object task, TaskFuture<?> future, CapturedValueStore captured, ToLongFunction<Object> streams) {
-        return warnings.whileSending(
-                () -> session.packer().pack(task, future.program(), resources(future), captured, streams));
+        return whileSending(() -> session.packer().pack(task, future.program(), resources(future), captured, streams));
     }
 
     /**
@@ -189,7 +192,7 @@ final class JobEntryWriter {
         broadcasts.collectIfDue();
         CapturedValueStore stored = captured(null);
         try {
-            Supplier<T> supplier = warnings.whileSending(() -> session.packer().broadcast(value, caller, stored));
+            Supplier<T> supplier = whileSending(() -> session.packer().broadcast(value, caller, stored));
             broadcasts.add(supplier, stored.bytes(), stored::release);
             return supplier;
         } catch (RuntimeException e) {
@@ -204,7 +207,7 @@ final class JobEntryWriter {
 
     /** Stores the factory of a per-process value until the job has finished. */
     <T extends @Nullable Object> Supplier<T> perProcess(Callable<? extends T> factory) {
-        return warnings.whileSending(() -> session.packer().<T>perProcess(factory, factories));
+        return whileSending(() -> session.packer().<T>perProcess(factory, factories));
     }
 
     JobWarnings warnings() {
@@ -284,5 +287,15 @@ final class JobEntryWriter {
             monitor.needed(name, java, options.sandbox());
         }
         return entry;
+    }
+
+    /** Runs an operation that serializes the program's values, with the job's serializers and its rule for warnings. */
+    private <T> T whileSending(JobWarnings.Operation<T, RuntimeException> operation) {
+        ObjectGraph.Replacer outer = ObjectGraph.replaceOnThread(serializers);
+        try {
+            return warnings.whileSending(operation);
+        } finally {
+            ObjectGraph.replaceOnThread(outer);
+        }
     }
 }

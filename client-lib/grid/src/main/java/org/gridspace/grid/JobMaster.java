@@ -155,7 +155,8 @@ final class JobMaster {
                 rest,
                 options.trust(),
                 options.progress(),
-                options.failOnWarnings());
+                options.failOnWarnings(),
+                options.kryoSerializers());
     }
 
     private static UUID newJobId(@Nullable MemberCredentials credentials) {

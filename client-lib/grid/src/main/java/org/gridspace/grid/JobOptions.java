@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,9 +13,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.common.ByteSizes;
+import org.gridspace.graph.KryoSerializers;
 import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobTrust;
@@ -42,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param trust whom the job trusts, and what it exchanges with untrusted workers
  * @param progress how the job reports its progress
  * @param failOnWarnings whether warnings about differences from threads are failures
+ * @param kryoSerializers the Kryo serializer of each class that has one
  */
 @PublicApi
 public record JobOptions(
@@ -53,7 +57,8 @@ public record JobOptions(
         @Internal Scheduling scheduling,
         @Internal JobTrust trust,
         @Internal ProgressOptions progress,
-        boolean failOnWarnings) {
+        boolean failOnWarnings,
+        @Internal Map<Class<?>, Class<?>> kryoSerializers) {
     private static final JobOptions STANDARD = builder().build();
 
     /**
@@ -65,9 +70,25 @@ public record JobOptions(
     public JobOptions {
         resources = Map.copyOf(resources);
         inputs = Map.copyOf(inputs);
+        kryoSerializers = Collections.unmodifiableMap(new LinkedHashMap<>(kryoSerializers));
         if (lease.compareTo(Duration.ofSeconds(1)) < 0) {
             throw new IllegalArgumentException("the lease of a job must be 1 second or more, but was " + lease);
         }
+    }
+
+    /** Creates options without Kryo serializers. */
+    @Internal
+    public JobOptions(
+            Map<String, byte[]> resources,
+            SandboxDemand sandbox,
+            Duration lease,
+            Map<String, Path> inputs,
+            TaskOutput output,
+            Scheduling scheduling,
+            JobTrust trust,
+            ProgressOptions progress,
+            boolean failOnWarnings) {
+        this(resources, sandbox, lease, inputs, output, scheduling, trust, progress, failOnWarnings, Map.of());
     }
 
     /** Creates options with which only the workers of the job's owner are trusted. */
@@ -139,6 +160,7 @@ public record JobOptions(
         private long maxResultBytes = JobTrust.MAX_RESULT_BYTES;
         private final Set<String> properties = new HashSet<>();
         private final Set<String> variables = new HashSet<>();
+        private final Map<Class<?>, Class<?>> kryoSerializers = new LinkedHashMap<>();
         private ProgressOptions progress = ProgressOptions.NONE;
         private boolean failOnWarnings;
 
@@ -248,7 +270,7 @@ public record JobOptions(
 
         /**
          * Requires workers whose policy gives each task a heap of at least the given size. By default, any size is
-         * accepted.
+ * accepted. Under the default policy, the workers of the job's owner grant it if they have that much memory.
          *
          * @param size a size such as {@code 4g}, {@code 512mb} or {@code 2 GB}; units are powers of 1,024, and a number
          *     without a unit means bytes
@@ -416,6 +438,27 @@ public record JobOptions(
         }
 
         /**
+         * Copies the objects of a class, and of its subclasses, with a serializer for the Kryo on the program's class path. Use it
+         * for a class that cannot be copied field by field, such as one with native memory. Untrusted workers get such objects, but
+         * cannot return them.
+         *
+         * @param type the class
+         * @param serializer a subclass of Kryo's {@code Serializer} that has a constructor without parameters
+         * @return this builder
+         * @throws IllegalArgumentException if {@code serializer} is no such class
+         */
+        public Builder kryoSerializer(Class<?> type, Class<?> serializer) {
+            if (KryoSerializers.packageOf(serializer) == null
+                    || Stream.of(serializer.getDeclaredConstructors())
+                            .noneMatch(each -> each.getParameterCount() == 0)) {
+                throw new IllegalArgumentException(serializer.getName()
+                        + " must extend Kryo's Serializer and have a constructor without parameters");
+            }
+            kryoSerializers.put(type, serializer);
+            return this;
+        }
+
+        /**
          * Sends environment variables to every worker, including untrusted ones, so that tasks get them from {@link System#getenv}.
          *
          * @param names the names of the variables; those that are not set are ignored
@@ -482,7 +525,16 @@ public record JobOptions(
             var trust = new JobTrust(
                     trustedWorkersOnly, trustedOwners, acceptedResults, properties, variables, maxResultBytes);
             return new JobOptions(
-                    resources, sandbox, lease, inputs, output, scheduling, trust, progress, failOnWarnings);
+                    resources,
+                    sandbox,
+                    lease,
+                    inputs,
+                    output,
+                    scheduling,
+                    trust,
+                    progress,
+                    failOnWarnings,
+                    kryoSerializers);
         }
     }
 }

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.Serializer;
+import com.esotericsoftware.kryo.io.Input;
+import com.esotericsoftware.kryo.io.Output;
 import java.awt.Color;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -50,6 +54,8 @@ import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
+import org.gridspace.graph.KryoSerializers;
+import org.gridspace.graph.ObjectGraph;
 import org.gridspace.job.JobTrust;
 import org.gridspace.job.LocalResult;
 import org.gridspace.job.ResultEntry;
@@ -143,6 +149,36 @@ class ResultReaderTest {
         assertThat(causeAfter(thrown(new IllegalStateException(message))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage(message);
+    }
+
+    public static final class OwnSerializer extends Serializer<Own> {
+        @Override
+        public void write(Kryo kryo, Output output, Own own) {}
+
+        @Override
+        public Own read(Kryo kryo, Input input, Class<? extends Own> type) {
+            throw new AssertionError("Kryo has read the bytes");
+        }
+    }
+
+    @Test
+    void complete_untrustedResultForKryo_isRefusedEvenIfAllClassesAreAccepted() throws Exception {
+        ObjectGraph.replaceOnThread(KryoSerializers.of(Map.of(Own.class, OwnSerializer.class)));
+        ResultEntry result;
+        try {
+            result = returned(new Own(1, List.of()));
+        } finally {
+            ObjectGraph.replaceOnThread(null);
+        }
+
+        new ResultReader(
+                        new JobAllowLists(Set.of(), List.of("org.gridspace.**")),
+                        JobTrust.MAX_RESULT_BYTES,
+                        NOWHERE,
+                        new JobWarnings(false))
+                .complete(future, result, false);
+
+        assertThatThrownBy(future::get).hasMessageContaining("never reads the bytes of an untrusted worker");
     }
 
     /** A program must be able to catch the exceptions that the library throws in its tasks. */

@@ -338,6 +338,11 @@ final class TaskWriteHooks implements WriteHooks {
     }
 
     @Override
+    public boolean separatesCyclicConstants() {
+        return true;
+    }
+
+    @Override
     public StaticFieldIndex staticFields() {
         return rules.staticFields();
     }
