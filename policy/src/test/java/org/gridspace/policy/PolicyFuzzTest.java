@@ -195,7 +195,7 @@ class PolicyFuzzTest {
     private static TreeSet<String> ours(PolicyFile file) {
         TreeSet<String> permissions = new TreeSet<>();
         for (Grant grant : file.grants()) {
-            for (PermissionEntry entry : grant.permissions()) {
+            for (PermissionEntry entry : grant.isForOwner() ? List.<PermissionEntry>of() : grant.permissions()) {
                 permissions.add(entry.className() + "|" + entry.target() + "|" + entry.actions());
             }
         }

@@ -47,6 +47,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
     private static final String SPACE = "local";
 
     private final Identity identity;
+    private final TaskDiagnostics diagnostics;
     private final TemporaryJarCopies jars;
     private final SupervisedWorker worker;
     private final SpaceServer space;
@@ -58,6 +59,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
 
     private EmbeddedGrid(
             Identity identity,
+            TaskDiagnostics diagnostics,
             TemporaryJarCopies jars,
             SupervisedWorker worker,
             SpaceServer space,
@@ -66,6 +68,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
         super(grid);
         this.identity = identity;
         this.jars = jars;
+        this.diagnostics = diagnostics;
         this.worker = worker;
         this.space = space;
         this.grid = grid;
@@ -90,10 +93,11 @@ public final class EmbeddedGrid extends ForwardingGrid {
      * @throws IllegalArgumentException if the options name a path that tasks cannot be given
      */
     public static EmbeddedGrid start(LocalOptions wanted) {
-        LocalOptions options = TaskDiagnostics.prepare(CommandLineAccess.addTo(wanted));
-        LocalConsole console = LocalConsole.ifRequested(options.consolePort());
+        LocalConsole console = LocalConsole.ifRequested(wanted.consolePort());
         Identity identity = ProcessCredentials.forNetwork(false);
         try (var started = new StartupRollback()) {
+            TaskDiagnostics diagnostics = started.register(new TaskDiagnostics());
+            LocalOptions options = diagnostics.prepare(CommandLineAccess.addTo(wanted));
             // The space, the worker process and the master's own code each take a while to load, so they do it in
             // parallel.
             CompletableFuture<SpaceServer> starting = CompletableFuture.supplyAsync(
@@ -119,7 +123,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
                 grid.breakOff(noWorker(failure));
                 return "";
             });
-            return new EmbeddedGrid(identity, jars, worker, space, grid, console);
+            return new EmbeddedGrid(identity, diagnostics, jars, worker, space, grid, console);
         } catch (IOException e) {
             throw cannotStart(e);
         } catch (CompletionException e) {
@@ -236,6 +240,11 @@ public final class EmbeddedGrid extends ForwardingGrid {
             closed = true;
         }
         console.closeWith(this::stopSpace);
+        try {
+            diagnostics.close();
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "Cannot move the flight recordings to their place: " + e);
+        }
         try {
             jars.close();
         } catch (IOException e) {

@@ -87,6 +87,8 @@ final class LocalTaskPolicy {
     /** A link inside another granted folder is visible already, and needs only its target. */
     private static List<String> grantNamed(Path path, boolean writes, List<Path> granted) {
         String refusal = "tasks cannot " + (writes ? "write to " : "read ") + path + ": ";
+        List<Path> absent = Stream.iterate(path, each -> each != null && !Files.exists(each), Path::getParent)
+                .toList();
         Path real;
         try {
             real = (writes && !Files.exists(path) ? Files.createDirectories(path) : path).toRealPath();
@@ -94,6 +96,7 @@ final class LocalTaskPolicy {
             throw new IllegalArgumentException(refusal + (writes ? "it cannot be created" : "it does not exist"), e);
         }
         problemOf(path).ifPresent(problem -> {
+            absent.forEach(created -> created.toFile().delete());
             throw new IllegalArgumentException(
                     refusal + problem + ". With the option unconfined, tasks can use all of your files");
         });

@@ -1,23 +1,28 @@
 package org.gridspace.local;
 
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gridspace.common.JvmArguments;
 import org.gridspace.grid.LocalOptions;
+import org.jspecify.annotations.Nullable;
 
-/** Adapts the options of a grid to a debugger or a flight recording in its {@code jvmOptions}. Stateless. */
-final class TaskDiagnostics {
+/** Adapts the options of a grid to a debugger or a flight recording in its {@code jvmOptions}. Confined to one thread at a time. */
+final class TaskDiagnostics implements AutoCloseable {
     private static final Pattern FILE = Pattern.compile("(?<=[=:,]filename=)[^,]+");
     private static final String DEFAULT_FILE = "task.jfr";
 
-    private TaskDiagnostics() {}
+    /** The folder that tasks record into, so that they cannot change the other files in its parent. */
+    private @Nullable Path recordings;
 
     /** Returns options with one slot for a debugger, and with the right to write the folder of a recording. */
-    static LocalOptions prepare(LocalOptions options) {
+    LocalOptions prepare(LocalOptions options) throws IOException {
         List<String> jvmOptions = new ArrayList<>();
         List<Path> write = new ArrayList<>(options.write());
         for (String given : options.jvmOptions()) {
@@ -30,10 +35,13 @@ final class TaskDiagnostics {
                 Path named = Path.of(name.results().findFirst().orElseThrow().group())
                         .toAbsolutePath();
                 Path file = Files.isDirectory(named) ? named.resolve(DEFAULT_FILE) : named;
-                option = name.replaceFirst(Matcher.quoteReplacement(file.toString()));
-                if (options.policy() == null) {
-                    write.add(file.resolveSibling(""));
+                if (options.policy() == null && recordings == null) {
+                    recordings =
+                            Files.createTempDirectory(Files.createDirectories(file.resolveSibling("")), "recording-");
+                    write.add(recordings);
+                    file = recordings.resolve(file.getFileName());
                 }
+                option = name.replaceFirst(Matcher.quoteReplacement(file.toString()));
             }
             jvmOptions.add(option);
         }
@@ -55,5 +63,20 @@ final class TaskDiagnostics {
                 options.read(),
                 write,
                 options.unconfined());
+    }
+
+    /** Moves the recordings to the place that the option names. */
+    @Override
+    public void close() throws IOException {
+        Path folder = recordings;
+        recordings = null;
+        if (folder != null) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+                for (Path file : files) {
+                    Files.move(file, folder.resolveSibling(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+            Files.delete(folder);
+        }
     }
 }

@@ -15,7 +15,9 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.logging.FileHandler;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -60,6 +62,7 @@ class SandboxAdviceIT {
     @Test
     void output_leftInScratchSpace_isReportedOnceHoweverItIsNamed() {
         Path out = folder.resolve("reports");
+        String byLibrary = "/tmp/log-" + System.nanoTime();
         List<GridCallable<?>> tasks = List.of(
                 () -> {
                     for (int i = 0; i < 20; i++) {
@@ -73,6 +76,10 @@ class SandboxAdviceIT {
                 },
                 () -> ImageIO.write(
                         new BufferedImage(1, 1, 1), "png", new File(System.getProperty("user.home"), "a.png")),
+                () -> {
+                    new FileHandler(byLibrary).close();
+                    return null;
+                },
                 () -> Files.createTempFile("returned", ".txt"),
                 () -> Files.createTempFile("returned", ".txt").toString());
 
@@ -104,6 +111,12 @@ class SandboxAdviceIT {
     void hiddenPath_thatFailsWithoutAnException_isReported() {
         assertThat(outputOf(() -> Files.exists(Path.of("/srv/data/a.csv"))))
                 .contains(NOTICE + "hides /srv/data", "\"/srv/data/-\", \"read\"");
+        assertThat(outputOf(() -> Stream.of(new File("/srv/listed/a.csv"))
+                        .filter(File::isFile)
+                        .count()))
+                .contains(NOTICE + "hides /srv/listed");
+        assertThat(outputOf(() -> Files.exists(Path.of(System.getProperty("user.home"), "data/x.csv"))))
+                .contains("user.home");
         Path captured = folder;
         assertThat(outputOf(() -> captured.toFile().list())).contains(NOTICE + "hides " + folder);
         assertThat(outputOf(() -> new File("/srv/out/new").mkdirs())).contains("write to /srv/out");

@@ -172,7 +172,7 @@ public final class FlatObjectSerializer {
         }
 
         /** Deserializes the output of {@link FlatObjectSerializer#write}. */
-        public Object read(byte[] bytes) throws IOException, ClassNotFoundException {
+        public Object read(byte[] bytes, ReadHooks readHooks) throws IOException, ClassNotFoundException {
             try {
                 Factory factory = last;
                 if (factory == null || !factory.isFor(bytes)) {
@@ -186,6 +186,9 @@ public final class FlatObjectSerializer {
                     values[i] = tag == StreamTag.END
                             ? null
                             : tag == StreamTag.TEXT ? StringEncoding.read(in) : BoxedPrimitives.read(in);
+                    if (values[i] instanceof String text) {
+                        readHooks.onText(text);
+                    }
                 }
                 return factory.create(values);
             } catch (ClassNotFoundException e) {

@@ -81,7 +81,11 @@ final class GraphReader {
     private void readSpecial(int tag) throws IOException, ClassNotFoundException {
         switch (tag) {
             case StreamTag.CLASS -> readClass();
-            case StreamTag.TEXT -> objects.add(StringEncoding.read(in));
+            case StreamTag.TEXT -> {
+                String text = StringEncoding.read(in);
+                readHooks.onText(text);
+                objects.add(text);
+            }
             case StreamTag.BOX -> objects.add(BoxedPrimitives.read(in));
             case StreamTag.LITERAL -> objects.add(classes.load(StringEncoding.read(in)));
             case StreamTag.REFERENCE -> patchReference();

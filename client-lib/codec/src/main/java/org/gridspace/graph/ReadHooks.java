@@ -16,6 +16,9 @@ public interface ReadHooks {
         return read;
     }
 
+    /** Called for each string that has been read. */
+    default void onText(String text) {}
+
     /** Returns whether the writer is in this process and has the same classes, so that their static fields are shared. */
     default boolean sharesStaticFields() {
         return false;

@@ -67,7 +67,8 @@ class FlatObjectSerializerTest {
 
         for (Callable<?> task : tasks) {
             byte[] bytes = Objects.requireNonNull(writerOf(task).write(task));
-            assertThat(((Callable<?>) reader.read(bytes)).call()).isEqualTo(task.call());
+            assertThat(((Callable<?>) reader.read(bytes, ReadHooks.TRUSTING)).call())
+                    .isEqualTo(task.call());
         }
     }
 

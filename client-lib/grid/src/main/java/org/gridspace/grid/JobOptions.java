@@ -270,7 +270,7 @@ public record JobOptions(
 
         /**
          * Requires workers whose policy gives each task a heap of at least the given size. By default, any size is
- * accepted. Under the default policy, the workers of the job's owner grant it if they have that much memory.
+         * accepted. Under the default policy, the workers of the job's owner grant it if they have that much memory.
          *
          * @param size a size such as {@code 4g}, {@code 512mb} or {@code 2 GB}; units are powers of 1,024, and a number
          *     without a unit means bytes

@@ -284,7 +284,7 @@ final class ResultReader {
     }
 
     private static TaskFailed notLoadable(ResultEntry result) {
-        String reason = text(result.className).startsWith("org.gridspace.travel.")
+        String reason = text(result.className).matches("org\\.gridspace\\.(travel|graph|task)\\..*")
                 ? "the worker runs an older release than this program; upgrade the grid's services first"
                 : "a task can use only classes on the program's class path; classes generated at run time are not sent to workers";
         return new TaskFailed(

@@ -4,12 +4,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -54,8 +56,12 @@ public final class FileCallWeaver {
             var type = new ClassNode();
             new ClassReader(classFile).accept(type, 0);
             boolean isChanged = false;
-            for (MethodNode method : type.methods) {
+            for (int i = 0; i < type.methods.size(); i++) { // including the methods that this loop adds
+                MethodNode method = type.methods.get(i);
                 for (AbstractInsnNode instruction : method.instructions.toArray()) {
+                    if (instruction instanceof InvokeDynamicInsnNode reference) {
+                        redirect(type, reference);
+                    }
                     isChanged |= instruction instanceof MethodInsnNode call && weave(method, call, observer);
                 }
             }
@@ -67,6 +73,37 @@ public final class FileCallWeaver {
             return writer.toByteArray();
         } catch (RuntimeException e) {
             return classFile;
+        }
+    }
+
+    /** Points a method reference such as {@code File::isFile} to a new method of the class that makes the call. */
+    private static void redirect(ClassNode type, InvokeDynamicInsnNode reference) {
+        if (!reference.bsm.getName().equals("metafactory")
+                || !(reference.bsmArgs[1] instanceof Handle target)
+                || target.getTag() != Opcodes.H_INVOKEVIRTUAL
+                || !target.getDesc().startsWith("()")
+                || !reference.desc.startsWith("()")) {
+            return;
+        }
+        var call = new MethodInsnNode(Opcodes.INVOKEVIRTUAL, target.getOwner(), target.getName(), target.getDesc());
+        if (useOfReceiver(call) != null) {
+            var bridge = new MethodNode(
+                    Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC,
+                    "file$" + type.methods.size(),
+                    "(L" + FILE + ";" + call.desc.substring(1),
+                    null,
+                    null);
+            bridge.visitVarInsn(Opcodes.ALOAD, 0);
+            bridge.instructions.add(call);
+            bridge.visitInsn(Type.getReturnType(call.desc).getOpcode(Opcodes.IRETURN));
+            bridge.maxLocals = 1;
+            type.methods.add(bridge);
+            reference.bsmArgs[1] = new Handle(
+                    Opcodes.H_INVOKESTATIC,
+                    type.name,
+                    bridge.name,
+                    bridge.desc,
+                    (type.access & Opcodes.ACC_INTERFACE) != 0);
         }
     }
 

@@ -29,6 +29,7 @@ import org.gridspace.travel.JvmOptionListCodec;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
 import org.gridspace.worker.peer.ChunkExchange;
+import org.gridspace.worker.sandbox.MachineMemory;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxProcess;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;

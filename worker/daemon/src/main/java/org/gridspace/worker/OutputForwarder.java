@@ -42,6 +42,7 @@ final class OutputForwarder {
     private final String worker;
     private final Destination reader;
     private final ByteArrayOutputStream waiting = new ByteArrayOutputStream(0); // guarded by this
+    private boolean isInLine; // guarded by this
     private volatile @Nullable CompletableFuture<Boolean> wanted; // set on first output
     private long leftOut; // confined to the slot's thread
 
@@ -94,6 +95,7 @@ final class OutputForwarder {
         leftOut = bytesLeftOut;
         synchronized (this) {
             waiting.writeBytes(text);
+            isInLine = text.length == 0 ? isInLine : text[text.length - 1] != '\n';
             if (waiting.size() <= MAX_BUFFERED_BYTES) {
                 return;
             }
@@ -105,7 +107,8 @@ final class OutputForwarder {
     void remark(String line) {
         begin();
         synchronized (this) {
-            String before = waiting.size() == 0 ? "" : "\n"; // start a new line
+            String before = isInLine ? "\n" : "";
+            isInLine = false;
             waiting.writeBytes((before + line + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }

@@ -13,6 +13,7 @@ import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.worker.peer.ChunkExchange;
+import org.gridspace.worker.sandbox.MachineMemory;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.jspecify.annotations.Nullable;
 

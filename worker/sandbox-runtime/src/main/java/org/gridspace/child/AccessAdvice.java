@@ -6,6 +6,9 @@ import org.gridspace.travel.ProgramEnvironment;
 
 /** Words what the sandbox has kept a task from, with the option and the policy line that allow it. Stateless. */
 final class AccessAdvice {
+    static final String HOME_IS_SCRATCH =
+            ". If the path comes from user.home, which is /tmp in a task, build it in the program instead";
+
     private static final String START = ProgramEnvironment.SANDBOX_NOTICE;
 
     private AccessAdvice() {}

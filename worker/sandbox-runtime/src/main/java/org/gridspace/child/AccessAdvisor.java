@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Warns the program when the sandbox has kept a task from a file or an address, or will discard its output. It goes by
- * the task's exception, the paths that it returns, and the {@linkplain FileCalls file calls of the program's own classes},
+ * the task's exception, the paths that it captures or returns, and the {@linkplain FileCalls file calls of the program's own classes},
  * so that the temporary files and probes of libraries cause no warning. Thread-safe.
  */
 @SuppressWarnings("removal") // needed while supported Java versions have a security manager
@@ -61,11 +61,15 @@ final class AccessAdvisor {
     private final boolean isIsolated = Boolean.getBoolean(SandboxProcessSettings.ISOLATED);
     private final boolean isRestricted = System.getSecurityManager() instanceof JobSecurityManager;
     private final Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
+    private final String scratchName = scratch.toString();
     private final Set<String> told = ConcurrentHashMap.newKeySet();
     private final Set<Path> temporary = ConcurrentHashMap.newKeySet();
 
     /** The paths in scratch space that the running task has used, with {@code READ} if it has only missed them. */
     private final Map<Path, Use> inScratch = new ConcurrentHashMap<>();
+
+    /** The unused paths in scratch space that the running task held when it started. */
+    private final Set<Path> captured = ConcurrentHashMap.newKeySet();
 
     /** What a call does with a path. */
     enum Use {
@@ -118,12 +122,20 @@ final class AccessAdvisor {
         }
     }
 
+    /** Handles a string that a task holds, alone or as the name of a {@link Path} or {@link File}. */
+    void onCaptured(String text) {
+        Path path = isIsolated && text.startsWith(scratchName) ? FileCalls.pathOf(text) : null;
+        if (path != null && watchesCalls() && captured.size() < MAX_PATHS && isInScratch(path) && !hasContent(path)) {
+            captured.add(path);
+        }
+    }
+
     /** Handles an object of a task's result. */
     void onReturned(Object value) {
         Class<?> type = value.getClass();
         if (type == DEFAULT_PATH
                 || type == File.class
-                || type == String.class && !temporary.isEmpty() && ((String) value).startsWith(scratch.toString())) {
+                || type == String.class && ((String) value).startsWith(scratchName)) {
             Path path = watchesCalls() ? FileCalls.pathOf(value) : null;
             if (path != null && isInScratch(path) && hasContent(path)) {
                 warn(AccessAdvice.leftInScratch(scratch));
@@ -133,6 +145,12 @@ final class AccessAdvisor {
 
     /** Reports what the task that has just ended has left in scratch space, or has looked for there in vain. */
     void onTaskEnd() {
+        for (Path path : captured) {
+            if (hasContent(path)) {
+                inScratch.put(path, Use.UNKNOWN);
+            }
+        }
+        captured.clear();
         if (inScratch.isEmpty()) {
             return;
         }
@@ -238,7 +256,9 @@ final class AccessAdvisor {
     /** Returns advice if the sandbox keeps tasks from using a path in the given way. */
     private @Nullable String adviceFor(Path path, Use use) {
         if (isInScratch(path)) {
-            return isIsolated ? denied(path, use) : null; // The machine's own folder of that name is hidden.
+            return isIsolated
+                    ? denied(path, use).concat(AccessAdvice.HOME_IS_SCRATCH)
+                    : null; // The machine's own folder of that name is hidden.
         } else if (isGranted(path, use) || path.toString().matches(NEVER_GRANTED)) {
             return null;
         }

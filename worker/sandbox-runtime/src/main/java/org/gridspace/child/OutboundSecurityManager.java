@@ -6,6 +6,7 @@ import java.net.SocketPermission;
 import java.security.AccessControlException;
 import java.security.Permission;
 import java.security.Permissions;
+import java.util.concurrent.Semaphore;
 
 /**
  * A security manager that checks only actions with effects outside the process: modifying files, starting programs and
@@ -15,6 +16,9 @@ import java.security.Permissions;
 final class OutboundSecurityManager extends SecurityManager {
     private final ThreadGroup job;
     private final Permissions granted;
+
+    /** Counts the connections to the process's own ports, because a client may close its socket before the server accepts. */
+    private final Semaphore unaccepted = new Semaphore(0);
 
     /** On Windows, the JDK's selectors connect to themselves, and {@link OwnSockets} finds no socket. */
     private final boolean exemptsJdkSockets = File.separatorChar == '\\';
@@ -64,7 +68,8 @@ final class OutboundSecurityManager extends SecurityManager {
 
     @Override
     public void checkAccept(String host, int port) {
-        if (!OwnSockets.has(host, port)) {
+        boolean isExpected = OwnSockets.isLocal(host) && unaccepted.tryAcquire();
+        if (!isExpected && !OwnSockets.has(host, port)) {
             super.checkAccept(host, port);
         }
     }
@@ -74,6 +79,8 @@ final class OutboundSecurityManager extends SecurityManager {
     public void checkConnect(String host, int port) {
         if (port == -1 ? !OwnSockets.isLocal(host) : !OwnSockets.has(host, port)) {
             super.checkConnect(host, port);
+        } else if (port != -1) {
+            unaccepted.release();
         }
     }
 

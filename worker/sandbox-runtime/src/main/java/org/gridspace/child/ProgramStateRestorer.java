@@ -244,7 +244,7 @@ final class ProgramStateRestorer {
             }
         }
         return FlatObjectSerializer.isFormatOf(parts.body())
-                ? new Object[] {NONE, flatObjects.read(parts.body())}
+                ? new Object[] {NONE, flatObjects.read(parts.body(), new TaskReadHooks())}
                 : (Object[]) read(new ByteArrayInputStream(parts.body()));
     }
 
@@ -261,6 +261,10 @@ final class ProgramStateRestorer {
      * random number generators.
      */
     private final class TaskReadHooks implements ReadHooks {
+        @Override
+        public void onText(String text) {
+            loader.advisor().onCaptured(text);
+        }
 
         @Override
         public @Nullable Object resolve(Object read) throws IOException {

@@ -38,9 +38,8 @@ class BindOptions {
         warnIf(insecureNetwork, err);
     }
 
-    /** Says who can reach a tracker or a space that has no credentials. */
+    /** Says who can reach a tracker or a space that has started on the loopback interface without credentials. */
     final void warnIfOpen(String service, Identity identity, PrintWriter err) {
-        warnIfInsecure(err);
         if (!insecureNetwork && !identity.isMember()) {
             warnOfLocalUsers(service, err);
         }

@@ -84,18 +84,18 @@ public final class NodeCommand extends BaseCommand {
         FatalErrorHandler.install("node");
         LocalHttp.dropSlow();
         BindOptions.warnIf(isInsecure, err());
-        if (!isInsecure
-                && ProcessCredentials.folder()
-                        .filter(CredentialsDirectory::hasCredentials)
-                        .isEmpty()) {
-            BindOptions.warnOfLocalUsers("node", err());
-        }
         try (NodeLock claim = files.claim();
                 CloseOnShutdown<Node> node = CloseOnShutdown.withZeroExitCode(new Node(files, source, command()))) {
             if (exitOnEof) {
                 closeOnEof(node);
             }
             node.get().reconcile();
+            if (!isInsecure
+                    && ProcessCredentials.folder()
+                            .filter(CredentialsDirectory::hasCredentials)
+                            .isEmpty()) {
+                BindOptions.warnOfLocalUsers("node", err());
+            }
             if (!exitOnEof) {
                 ServiceLifecycle.notifySystemd();
             }

@@ -114,7 +114,7 @@ public final class SpaceCommand extends BaseCommand {
                 ? null
                 : UsageErrors.checking("--relay", Relay::place).apply(relay);
         GridNetwork grid = network.network();
-        network.warnIfOpen("space", grid.identity(), err());
+        network.warnIfInsecure(err());
         ServiceStartupChecks.requireNotRevoked(grid);
         MemberCredentials keys = grid.identity().credentials();
         if (via != null && (keys == null || !keys.member().serves())) {
@@ -138,6 +138,7 @@ public final class SpaceCommand extends BaseCommand {
                         keeping)),
                 restoring());
         CloseOnShutdown.of(host);
+        network.warnIfOpen("space", grid.identity(), err());
         if (via != null) {
             var own = new HostPort(host.address().host(), host.address().port());
             CloseOnShutdown.of(RelayClient.open(grid.identity(), own, true, () -> List.of(via), host::reachedAt));

@@ -86,7 +86,7 @@ public final class TrackerCommand extends BaseCommand {
                 data,
                 network.groups(),
                 network.insecureNetwork()));
-        network.warnIfOpen("tracker", config.identity(), err());
+        network.warnIfInsecure(err());
         MemberCredentials keys = config.identity().credentials();
         List<TrackerAddress> others = trackers.stream()
                 .map(UsageErrors.checking("--tracker", TrackerAddress::parse))
@@ -101,6 +101,7 @@ public final class TrackerCommand extends BaseCommand {
                 keys == null ? null : CertificateAuthority.of(keys).orElse(null);
         TrackerServer tracker = start(config, authority);
         CloseOnShutdown.of(tracker);
+        network.warnIfOpen("tracker", config.identity(), err());
         if (authority != null) {
             authority.setTracker(tracker.address());
         }

@@ -174,8 +174,8 @@ class HandmadeGridIT {
     void space_nameTaken_endsWithFiveAndNamesTheHolder() throws Exception {
         Launched second = gridspace("space", "render");
         assertThat(second.process().exitValue()).isEqualTo(5);
-        assertThat(second.err()).hasSize(2).first().asString().contains("has no credentials");
-        assertThat(second.err().get(1)).startsWith("gridspace space: ").contains("render", grid.spaceAddress());
+        assertThat(second.err()).hasSize(1);
+        assertThat(second.err().get(0)).startsWith("gridspace space: ").contains("render", grid.spaceAddress());
     }
 
     @Test

@@ -46,7 +46,7 @@ final class TaskObjectCodec {
             throws IOException, ClassNotFoundException {
         TaskEnvelope parts = TaskEnvelope.of(task);
         if (!parts.isBodyInBlob() && FlatObjectSerializer.isFormatOf(parts.body())) {
-            return new FlatObjectSerializer.Reader(program).read(parts.body());
+            return new FlatObjectSerializer.Reader(program).read(parts.body(), ReadHooks.TRUSTING);
         }
         stored.beginTask();
         var copies = new ReadHooks() {

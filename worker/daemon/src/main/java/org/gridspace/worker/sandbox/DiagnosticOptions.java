@@ -38,6 +38,11 @@ final class DiagnosticOptions {
                 options.add("-D" + SandboxProcessSettings.RECORDED + "=true");
             } else if (debugged == null || !debugged.isAlive()) {
                 options.add(option);
+            } else {
+                System.getLogger(DiagnosticOptions.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "A task runs without the debugger, because the process of an earlier task still has it; close earlier executors first");
             }
         }
         return options;

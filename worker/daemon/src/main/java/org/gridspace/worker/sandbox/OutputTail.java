@@ -2,6 +2,7 @@ package org.gridspace.worker.sandbox;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -75,13 +76,14 @@ final class OutputTail implements Runnable {
 
     @Override
     public void run() {
-        byte[] buffer = new byte[8_192];
-        try (in) {
-            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                if (add(n)) {
+        char[] buffer = new char[8_192];
+        try (var reader = new InputStreamReader(in, StandardCharsets.UTF_8)) {
+            for (int n = reader.read(buffer); n >= 0; n = reader.read(buffer)) {
+                String text = new String(buffer, 0, n);
+                if (add(text.getBytes(StandardCharsets.UTF_8).length)) {
                     onExcess.run();
                 }
-                takeNative(new String(buffer, 0, n, StandardCharsets.UTF_8));
+                takeNative(text);
             }
         } catch (IOException e) {
             take("[its output could not be read to the end: " + e.getMessage() + "]");
@@ -147,10 +149,15 @@ final class OutputTail implements Runnable {
         return total > maxBytes + slack;
     }
 
-    /** Resets the byte count at the start of a request. */
+    /** Resets the byte count and the crash report at the start of a request. */
     synchronized void begin() {
         total = 0;
         hasOutputEnded = false;
+        reportLines = 0; // The process is alive, so any report was that of a program that it had started.
+        crash = null;
+        outOfMemory = null;
+        outOfNativeMemory = false;
+        frames.clear();
     }
 
     private synchronized void take(String text) {

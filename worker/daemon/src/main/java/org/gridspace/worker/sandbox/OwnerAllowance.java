@@ -19,14 +19,14 @@ public final class OwnerAllowance {
     private final long memory;
     private final int slots;
 
-    /** @param memory the memory of all processes together, in bytes */
+    /** @param memory the memory of all processes together, in bytes; no more is shared than the machine has */
     public OwnerAllowance(SandboxProfile policy, long memory, int slots) {
         OwnerGrant grant = policy.owner();
         this.profile = grant == null ? policy : grant.profile();
         this.hasShare = grant != null && grant.hasShare() && memory != Long.MAX_VALUE;
         this.plainHeap = policy.limit(Resource.MEMORY);
         this.overhead = new KernelLimits(policy).memory() - plainHeap - JvmOptions.youngBytes(plainHeap);
-        this.memory = memory;
+        this.memory = hasShare ? Math.min(memory, MachineMemory.threeQuarters()) : memory;
         this.slots = slots;
     }
 

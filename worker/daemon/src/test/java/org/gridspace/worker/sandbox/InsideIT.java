@@ -30,8 +30,9 @@ class InsideIT {
             "font",
             "modules",
             "nativeLibrary",
+            "ownServer",
+            "httpServer",
             "outside");
-    private static final List<String> WITH_A_NETWORK_OF_ITS_OWN = List.of("ownServer", "httpServer");
 
     private static final Map<SandboxLevel, Sandbox> SANDBOXES = new EnumMap<>(SandboxLevel.class);
 
@@ -40,7 +41,7 @@ class InsideIT {
         for (SandboxLevel level : List.of(SandboxLevel.FULL, SandboxLevel.JVM)) {
             EVERYWHERE.forEach(task -> tasks.add(Arguments.of(level, task)));
         }
-        WITH_A_NETWORK_OF_ITS_OWN.forEach(task -> tasks.add(Arguments.of(SandboxLevel.FULL, task)));
+
         return tasks;
     }
 

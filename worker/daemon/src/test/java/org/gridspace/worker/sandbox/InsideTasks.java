@@ -86,8 +86,8 @@ public final class InsideTasks {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress(InetAddress.getByName("localhost"), server.getLocalPort()), 5_000);
-                return server.accept().isConnected();
             }
+            return server.accept().isConnected();
         }
     }
 
