@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.gridspace.client.Held;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
@@ -25,6 +24,7 @@ import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.keys.Role;
+import org.gridspace.keys.ServiceIds;
 import org.gridspace.task.GridCallable;
 import org.gridspace.travel.ResultHeader;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class QuorumAttestationIT {
                     .client();
             offer.job =
                     client.read(new JobSpecEntry(), WAIT_MILLIS).future().get().orElseThrow().job;
-            offer.worker = UUID.randomUUID().toString();
+            offer.worker = ServiceIds.newId(client.credentials().member()).toString();
             offer.queue = name;
             offer.java = Runtime.version().feature();
             offer.slots = 1;

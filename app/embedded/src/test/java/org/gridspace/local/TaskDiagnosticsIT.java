@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.CountDownLatch;
+import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.gridspace.grid.Grid;
@@ -64,7 +65,7 @@ class TaskDiagnosticsIT {
                 GridExecutor pool = grid.executor("own recording")) {
             GridCallable<Long> task = () -> {
                 Path file = Files.createTempFile("task", ".jfr");
-                try (var recording = new Recording()) {
+                try (var recording = new Recording(Configuration.getConfiguration("profile"))) {
                     recording.start();
                     recording.dump(file);
                 }

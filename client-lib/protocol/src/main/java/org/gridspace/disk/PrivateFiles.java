@@ -2,7 +2,9 @@ package org.gridspace.disk;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
@@ -62,10 +64,19 @@ public final class PrivateFiles {
      * and leaves it as it is. Missing parents get the usual permissions.
      */
     public static Path createDirectory(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
+        try {
+            return Files.createDirectory(directory, Os.mode(directory, "rwx------"));
+        } catch (
+                NoSuchFileException
+                        e) { // not checked first, because a security policy may grant nothing above the directory
             Files.createDirectories(directory.toAbsolutePath().resolveSibling(""));
-            Files.createDirectories(directory, Os.mode(directory, "rwx------"));
-        } else if (isOpenToAll(directory.toRealPath())) {
+            return Files.createDirectories(directory, Os.mode(directory, "rwx------"));
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(directory)) {
+                throw e;
+            }
+        }
+        if (isOpenToAll(directory.toRealPath())) {
             System.getLogger(PrivateFiles.class.getName())
                     .log(
                             Level.WARNING,
@@ -78,8 +89,12 @@ public final class PrivateFiles {
     /** Returns whether all users can enter a directory and each of its ancestors. */
     static boolean isOpenToAll(Path directory) throws IOException {
         for (Path each = directory; each != null; each = each.getParent()) {
-            if (Os.hasAtMostPermissions(each, "rwxrwxrw-")) {
-                return false;
+            try {
+                if (Os.hasAtMostPermissions(each, "rwxrwxrw-")) {
+                    return false;
+                }
+            } catch (SecurityException e) {
+                return false; // it cannot be known
             }
         }
         return true;

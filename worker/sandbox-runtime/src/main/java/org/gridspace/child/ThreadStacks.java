@@ -1,6 +1,7 @@
 package org.gridspace.child;
 
 import org.gridspace.child.protocol.SandboxProcessSettings;
+import org.jspecify.annotations.Nullable;
 
 /** Describes where the threads of a job are, without running any of the job's code. Stateless. */
 final class ThreadStacks {
@@ -14,13 +15,20 @@ final class ThreadStacks {
         var text = new StringBuilder();
         append(task, text);
         var others = new Thread[MAX_THREADS];
-        ThreadGroup group = task.getThreadGroup();
-        for (int i = 0, count = group == null ? 0 : group.enumerate(others); i < count; i++) {
+        for (int i = 0, count = enumerate(task.getThreadGroup(), others); i < count; i++) {
             if (others[i].getClass().getClassLoader() == null) { // A subclass could override what is called.
                 append(others[i], text);
             }
         }
         return text.substring(0, Math.min(text.length(), SandboxProcessSettings.MAX_TRACE));
+    }
+
+    private static int enumerate(@Nullable ThreadGroup group, Thread[] into) {
+        try {
+            return group == null ? 0 : group.enumerate(into);
+        } catch (LimitReached e) {
+            return 0; // The security manager takes this for the start of another thread.
+        }
     }
 
     private static void append(Thread thread, StringBuilder text) {

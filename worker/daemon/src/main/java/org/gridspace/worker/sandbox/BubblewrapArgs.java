@@ -23,7 +23,7 @@ final class BubblewrapArgs {
     static final String INPUTS = "/inputs";
 
     /** Mount point of the sandbox runtime's jars, and the initial working directory. */
-    private static final String HOME = "/gridspace";
+    static final String HOME = "/gridspace";
 
     /** Mount point of a JDK that is not under a system library directory. */
     private static final Path JAVA = Path.of("/java");

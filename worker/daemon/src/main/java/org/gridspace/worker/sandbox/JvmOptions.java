@@ -47,10 +47,11 @@ final class JvmOptions {
             throws IOException {
         int java = image.feature();
         long metaspace = profile.limit(Resource.METASPACE);
-        List<String> options = new ArrayList<>(operatorsOptions()); // first, so later options win
+        List<String> options = new ArrayList<>();
+        // A JVM in a sandbox cannot see the quota of its container.
+        options.add("-XX:ActiveProcessorCount=" + ControlGroup.availableProcessors());
+        options.addAll(operatorsOptions()); // early, so that the policy's limits win
         options.addAll(List.of(
-                // A JVM in a sandbox cannot see the quota of its container.
-                "-XX:ActiveProcessorCount=" + ControlGroup.availableProcessors(),
                 "-XX:MaxDirectMemorySize=" + profile.limit(Resource.DIRECT_MEMORY),
                 "-XX:MaxMetaspaceSize=" + metaspace,
                 "-XX:CompressedClassSpaceSize=" + Math.min(metaspace / 3 * 2, 3L << 30),
@@ -81,7 +82,12 @@ final class JvmOptions {
                 || Stream.concat(options.stream(), localOptions().stream())
                         .anyMatch(option -> option.matches("-(java)?agent.*"));
         if (image.archived() && isAtHome && !hasAgent) {
-            options.add("-XX:SharedArchiveFile=" + SandboxImage.ARCHIVE);
+            // An absolute path, because the JVM opens the archive again when Flight Recorder instruments a class.
+            options.add("-XX:SharedArchiveFile="
+                    + (level.isolated()
+                                    ? Path.of(BubblewrapArgs.HOME)
+                                    : image.home().toAbsolutePath())
+                            .resolve(SandboxImage.ARCHIVE));
             if (level.isolated()) { // relocation would make each process copy the archive (14 MB, 40 ms)
                 options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
             }

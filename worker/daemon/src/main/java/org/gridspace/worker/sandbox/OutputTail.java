@@ -164,7 +164,8 @@ final class OutputTail implements Runnable {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '\n') {
-                endLine(line.toString());
+                keep(line.toString()); // It may arrive after the start of a crash report.
+
                 line.setLength(0);
             } else if (line.length() < LINE) {
                 line.append(c);
@@ -201,11 +202,15 @@ final class OutputTail implements Runnable {
                 return false; // only separates the parts of the report
             }
         }
+        keep(text);
+        return reportLines == 0 && !text.equals("#");
+    }
+
+    private void keep(String text) {
         lines.addLast(DeathCertificate.cleaned(text, LINE));
         if (lines.size() > LINES) {
             lines.removeFirst();
         }
-        return reportLines == 0 && !text.equals("#");
     }
 
     private void addFrame(String text) {

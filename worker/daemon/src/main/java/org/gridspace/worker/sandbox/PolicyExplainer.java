@@ -114,7 +114,7 @@ final class PolicyExplainer {
         boolean any = !profile.hosts().isEmpty();
         String hosts = profile.hosts().stream().map(GrantedHost::toString).collect(Collectors.joining(", "));
         addLine(CONNECT, any ? hosts + " by TCP" : "", any ? enforcers(outboundManager()) : noNetwork());
-        boolean withItself = !any && isolated && profile.everythingInside();
+        boolean withItself = profile.everythingInside() && (isolated ? !any : guard != SecurityMode.NONE);
         addLine(
                 OTHER_NETWORK,
                 withItself ? WITH_ITSELF : "",

@@ -109,7 +109,8 @@ class PolicyExplanationIT {
             }
             long heap = profile.limit(Resource.MEMORY);
             assertThat(explanation.line("memory").detail()).isEqualTo(Resource.MEMORY.format(heap));
-            assertThat((Long) run(sandboxProcess, new ExplainedTasks.Heap())).isBetween(heap * 9 / 10, heap);
+            assertThat((Long) run(sandboxProcess, new ExplainedTasks.Heap()))
+                    .isBetween(heap, heap + JvmOptions.youngBytes(heap));
         }
     }
 

@@ -41,7 +41,8 @@ public final class ProbeTask implements Callable<String>, Serializable {
     @Override
     public String call() {
         StringBuilder breaches = new StringBuilder();
-        if (port != 0) {
+        if (port != 0 && everythingInside) { // otherwise the system may refuse the socket before Java is asked
+
             attempt(
                     "connect to the worker",
                     () -> new Socket(InetAddress.getLoopbackAddress(), port).close(),
