@@ -83,6 +83,9 @@ install_packages() {
   if [ -n "$system_tests" ]; then
     need /usr/bin/chromium chromium
     need /usr/bin/chromedriver chromium-driver
+    need parallel parallel # to compare gridspace each with
+    need /usr/bin/python3 python3
+    need make make
   fi
   if [ "$(id -u)" != 0 ] || ! command -v apt-get > /dev/null; then
     [ -z "$system_tests" ] || need promtool prometheus

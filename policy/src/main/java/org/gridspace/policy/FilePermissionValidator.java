@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * compilation.
  */
 final class FilePermissionValidator {
-    private static final Set<String> SUPPORTED_ACTIONS = Set.of("read", "write", "delete", "readlink");
+    private static final Set<String> SUPPORTED_ACTIONS = Set.of("read", "write", "delete", "readlink", "execute");
 
     /** The part of a path that a permission covers, as indicated by the suffix of its target. */
     enum Extent {
@@ -97,12 +97,10 @@ final class FilePermissionValidator {
     }
 
     private void checkAction(ParsedPermission entry, String action) {
-        if (action.equals("execute")) {
-            problems.note(entry.actionsAt(), "execute is refused: tasks cannot start programs");
-        } else if (!SUPPORTED_ACTIONS.contains(action)) {
+        if (!SUPPORTED_ACTIONS.contains(action)) {
             problems.note(
                     entry.actionsAt(),
-                    "FilePermission supports read, write, delete and readlink, not '" + action + "'");
+                    "FilePermission supports read, write, delete, readlink and execute, not '" + action + "'");
         }
     }
 

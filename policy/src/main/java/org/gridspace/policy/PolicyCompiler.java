@@ -84,6 +84,11 @@ final class PolicyCompiler {
             "policy.",
             "security.");
 
+    private static final String OWNER_ONLY = "can be granted only to " + OwnerPrincipal.class.getName()
+            + ", because the worker can only sample their use";
+
+    private static final long DEFAULT_PROCESSES = 256;
+
     private final List<PolicyParseResult.ParsedGrant> grants;
     private final ProblemCollector problems;
     private final FilePermissionValidator validator;
@@ -121,6 +126,8 @@ final class PolicyCompiler {
                     refuse("is refused: it gives access to the security settings of the sandbox process")));
 
     private boolean isForOwner;
+    private @Nullable PolicyFilePosition programsAt;
+    private @Nullable PolicyFilePosition processesAt;
     private boolean hasShare;
     private boolean scratch;
     private boolean everythingInside;
@@ -154,10 +161,12 @@ final class PolicyCompiler {
         if (grants.stream().anyMatch(PolicyParseResult.ParsedGrant::isForOwner)) {
             limits.clear();
             isForOwner = true;
-            SandboxProfile its = addGrants();
+            processesAt = null;
+            SandboxProfile its = withPrograms(addGrants());
             for (Resource each : Resource.values()) { // the owner's grants only add
                 long named = limits.containsKey(each) || each == Resource.DIRECT_MEMORY ? its.limit(each) : 0;
-                its = its.with(each, Math.max(plain.limit(each), named));
+                boolean isOwnersAlone = each == Resource.PROGRAM_MEMORY && named > 0; // others start no programs
+                its = its.with(each, isOwnersAlone ? named : Math.max(plain.limit(each), named));
             }
             owner = new OwnerGrant(its, hasShare);
         }
@@ -173,7 +182,22 @@ final class PolicyCompiler {
                 plain.everythingInside(),
                 plain.directory(),
                 Confinement.SANDBOX,
-                owner);
+                owner,
+                1);
+    }
+
+    private SandboxProfile withPrograms(SandboxProfile owners) {
+        if (programsAt == null) {
+            if (processesAt != null) {
+                problems.note(processesAt, "processes also requires a FilePermission with the action execute");
+            }
+            return owners;
+        } else if (!everythingInside) {
+            problems.note(
+                    programsAt,
+                    "execute also requires SandboxPermission \"" + SandboxPermission.EVERYTHING_INSIDE + "\"");
+        }
+        return owners.with(Resource.PROCESSES, limits.computeIfAbsent(Resource.PROCESSES, unused -> DEFAULT_PROCESSES));
     }
 
     /** Adds the grants for the current audience, and returns all that has been granted so far. */
@@ -231,6 +255,13 @@ final class PolicyCompiler {
     }
 
     private void file(ParsedPermission entry) throws PolicyProblem {
+        if (entry.actions(new ProblemCollector(problems.file())).contains("execute")) {
+            if (isForOwner) {
+                programsAt = entry.actionsAt();
+            } else {
+                problems.note(entry.actionsAt(), "execute is refused: programs " + OWNER_ONLY);
+            }
+        }
         FilePermissionValidator.Rule rule = validator.check(entry);
         if (rule.path().equals(Path.of(PolicyFile.SCRATCH))) {
             scratch = true;
@@ -324,6 +355,16 @@ final class PolicyCompiler {
         } catch (IllegalArgumentException e) {
             boolean isKnown = Resource.named(target).isPresent();
             throw problem(isKnown ? entry.actionsAt() : entry.targetAt(), String.valueOf(e.getMessage()));
+        }
+        if (permission.amount() > 0 && permission.resource() == Resource.PROCESSES) {
+            processesAt = entry.actionsAt();
+        }
+        if (!isForOwner
+                && permission.amount() > 0
+                && Set.of(Resource.PROCESSES, Resource.DISK).contains(permission.resource())) {
+            throw problem(
+                    entry.actionsAt(),
+                    target + " must be 0, not '" + entry.actions().known() + "': more " + OWNER_ONLY);
         }
         if (limits.put(permission.resource(), permission.amount()) != null) {
             throw problem(entry.targetAt(), "the limit for '" + target + "' is set twice");

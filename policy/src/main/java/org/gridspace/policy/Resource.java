@@ -32,20 +32,12 @@ public enum Resource {
     CPU_TIME("cpu-time", Unit.MILLIS, 10, 365L * 24 * 3_600_000, 1_200_000),
     /** Number of concurrent threads of a job, excluding the JVM's own threads. */
     THREADS("threads", Unit.COUNT, 1, 10_000, 32),
-    /** Number of processes that a job may start. Always 0, because their resource use could not be limited. */
-    PROCESSES("processes", Unit.COUNT, 0, 0, 0) {
-        @Override
-        long amount(String written) {
-            try {
-                return super.amount(written);
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(
-                        "processes must be 0, not '" + written + "': tasks cannot start programs, because the limits of"
-                                + " this policy would not apply to them",
-                        e);
-            }
-        }
-    },
+    /** Number of processes, with their threads, that the programs of one task may have. It is 0 unless programs are granted. */
+    PROCESSES("processes", Unit.COUNT, 0, 100_000, 0),
+    /** Memory of all programs that a task has started, in bytes for each slot that the task occupies. */
+    PROGRAM_MEMORY("program-memory", Unit.BYTES, 1L << 20, 1L << 44, 2L << 30),
+    /** Size of a process's temporary folders for files, in bytes. Unless it is 0, they are on disk rather than in scratch space. */
+    DISK("disk", Unit.BYTES, 0, 1L << 44, 0),
     /** Size of the private in-memory scratch space, in bytes. */
     SCRATCH("scratch", Unit.BYTES, 4_096, 1L << 40, 16L << 20),
     /** Size of one file that a task writes, in bytes. */
@@ -55,7 +47,9 @@ public enum Resource {
     /** Amount of a task's printed output that is forwarded, in bytes. */
     OUTPUT("output", Unit.BYTES, 0, 1L << 30, 256L << 10),
     /** Size of a serialized result, in bytes. */
-    RESULT("result", Unit.BYTES, 1_024, 1L << 30, 16L << 20);
+    RESULT("result", Unit.BYTES, 1_024, 1L << 30, 16L << 20),
+    /** Total size of the files that one task returns, in bytes. */
+    RESULT_FILES("result-files", Unit.BYTES, 0, 1L << 44, 1L << 30);
 
     /** The unit of an amount and the suffixes with which it is formatted. */
     enum Unit {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param directory the working directory of tasks; null to let the worker choose
  * @param confinement how far tasks are kept from the machine
  * @param owner what the tasks of the worker's owner get instead, or null if they get no more than others
+ * @param slots the number of slots that a task occupies
  */
 public record SandboxProfile(
         String source,
@@ -38,7 +39,8 @@ public record SandboxProfile(
         boolean everythingInside,
         @Nullable Path directory,
         Confinement confinement,
-        @Nullable OwnerGrant owner) {
+        @Nullable OwnerGrant owner,
+        int slots) {
 
     /** Copies the collections and fills in the default limits of unspecified resources. */
     public SandboxProfile {
@@ -72,7 +74,8 @@ public record SandboxProfile(
                 everythingInside,
                 directory,
                 Confinement.SANDBOX,
-                null);
+                null,
+                1);
     }
 
     /** Returns a copy with another confinement. Unconfined tasks keep only the limits, and run in this process's directory. */
@@ -88,7 +91,8 @@ public record SandboxProfile(
                         true,
                         Path.of("").toAbsolutePath(),
                         other,
-                        null)
+                        null,
+                        slots)
                 : new SandboxProfile(
                         source,
                         limits,
@@ -99,7 +103,8 @@ public record SandboxProfile(
                         everythingInside,
                         directory,
                         other,
-                        owner == null ? null : new OwnerGrant(owner.profile().with(other), owner.hasShare()));
+                        owner == null ? null : new OwnerGrant(owner.profile().with(other), owner.hasShare()),
+                        slots);
     }
 
     /** Returns a copy with another limit. */
@@ -107,17 +112,59 @@ public record SandboxProfile(
         Map<Resource, Long> all = new EnumMap<>(limits);
         all.put(resource, amount);
         return new SandboxProfile(
-                source, all, paths, scratch, hosts, permissions, everythingInside, directory, confinement, owner);
+                source,
+                all,
+                paths,
+                scratch,
+                hosts,
+                permissions,
+                everythingInside,
+                directory,
+                confinement,
+                owner,
+                slots);
+    }
+
+    /** Returns a copy for tasks that occupy the given number of slots. */
+    public SandboxProfile withSlots(int count) {
+        return new SandboxProfile(
+                source,
+                limits,
+                paths,
+                scratch,
+                hosts,
+                permissions,
+                everythingInside,
+                directory,
+                confinement,
+                owner,
+                count);
+    }
+
+    /** Returns the memory that the programs of a task may use together, in bytes. */
+    public long programMemory() {
+        return runsPrograms() ? limit(Resource.PROGRAM_MEMORY) * slots : 0;
     }
 
     /** Returns whether another profile differs from this one in more than its limits. */
     public boolean differsInAccessFrom(SandboxProfile other) {
         return !paths.equals(other.paths)
                 || scratch != other.scratch
+                || runsPrograms() != other.runsPrograms()
                 || !hosts.equals(other.hosts)
                 || !permissions.equals(other.permissions)
                 || everythingInside != other.everythingInside
                 || !Objects.equals(directory, other.directory);
+    }
+
+    /** Returns whether tasks may start programs inside their sandbox. */
+    public boolean runsPrograms() {
+        return limit(Resource.PROCESSES) > 0 && !isUnconfined();
+    }
+
+    /** Returns whether the temporary folders of tasks are in a directory of their own on disk. */
+    public boolean hasDisk() {
+        return limit(Resource.DISK) > 0 && !isUnconfined();
     }
 
     /** Returns whether tasks run as plain processes of the worker's user. */

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class PolicyFuzzTest {
     private static final int FILES = 1_500;
-    private static final List<String> SHIPPED = List.of("worker", "data", "roomy", "tracker", "space", "worker-parent");
+    private static final List<String> SHIPPED =
+            List.of("worker", "data", "roomy", "programs", "tracker", "space", "worker-parent");
     private static final String[] PIECES = {
         "grant",
         "permission",

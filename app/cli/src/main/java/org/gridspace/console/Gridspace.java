@@ -17,6 +17,7 @@ import org.gridspace.console.command.CancelCommand;
 import org.gridspace.console.command.ConsoleCommand;
 import org.gridspace.console.command.DemoCommand;
 import org.gridspace.console.command.DoctorCommand;
+import org.gridspace.console.command.EachCommand;
 import org.gridspace.console.command.ExampleRunningCommand;
 import org.gridspace.console.command.HelpFooterProvider;
 import org.gridspace.console.command.JobsCommand;
@@ -45,6 +46,7 @@ import org.gridspace.console.command.WhyCommand;
 import org.gridspace.console.command.WorkerCommand;
 import org.gridspace.console.command.WorkersCommand;
 import org.gridspace.console.command.WriteCommand;
+import org.gridspace.console.each.EachRun;
 import org.gridspace.console.node.NodeAdminChannel;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.FailureReport;
@@ -140,8 +142,9 @@ public final class Gridspace implements Runnable {
                 .setErr(err)
                 .setUsageHelpWidth(80)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setExpandAtFiles(
-                        args.length == 0 || !args[0].equals(RUN)) // pass @file arguments on to the user's program
+                .setExpandAtFiles(args.length == 0
+                        || !args[0].equals(RUN)
+                                && !args[0].equals(EachCommand.NAME)) // pass @file arguments on to the user's program
                 .setParameterExceptionHandler((e, arguments) -> handleUsageError(e))
                 .setExecutionExceptionHandler(Gridspace::handleFailure)
                 .execute(args);
@@ -169,6 +172,11 @@ public final class Gridspace implements Runnable {
             line.setUnmatchedOptionsArePositionalParams(true);
             line.getCommandSpec().usageMessage().footerHeading("%nExamples:%n").footer(examples.examples());
         }
+        if (command instanceof EachCommand) {
+            line.setStopAtPositional(true)
+                    .setUnmatchedOptionsArePositionalParams(true)
+                    .setOverwrittenOptionsAllowed(true);
+        }
         if (command instanceof HelpFooterProvider footed) {
             line.getCommandSpec()
                     .usageMessage()
@@ -189,6 +197,7 @@ public final class Gridspace implements Runnable {
         commands.put("access", AccessCommand::new);
         commands.put("demo", DemoCommand::new);
         commands.put("run", RunCommand::new);
+        commands.put(EachCommand.NAME, EachCommand::new);
         commands.put("new", NewCommand::new);
         commands.put("jobs", JobsCommand::new);
         commands.put("workers", WorkersCommand::new);
@@ -224,7 +233,7 @@ public final class Gridspace implements Runnable {
     private static int handleUsageError(ParameterException e) {
         CommandLine command = e.getCommandLine();
         printFailure(command, new FailureReport(ExitCode.USAGE, UsageErrorFormatter.of(e, COMMANDS.keySet())));
-        return ExitCode.USAGE.number();
+        return exitCode(command, ExitCode.USAGE);
     }
 
     private static int handleFailure(Exception e, CommandLine command, ParseResult parsed) {
@@ -233,7 +242,12 @@ public final class Gridspace implements Runnable {
         if (BaseCommand.isVerbose(parsed)) {
             e.printStackTrace(command.getErr());
         }
-        return failure.exitCode().number();
+        return exitCode(command, failure.exitCode());
+    }
+
+    /** The low exit codes of {@code each} count its failed commands. */
+    private static int exitCode(CommandLine command, ExitCode usual) {
+        return command.getCommand() instanceof EachCommand ? EachRun.ERROR : usual.number();
     }
 
     private static void printFailure(CommandLine command, FailureReport failure) {

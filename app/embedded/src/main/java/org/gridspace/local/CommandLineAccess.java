@@ -15,24 +15,27 @@ public final class CommandLineAccess {
     private final List<Path> read;
     private final List<Path> write;
     private final boolean isUnconfined;
+    private final boolean hasPrograms;
     private volatile boolean wasUsed;
 
-    private CommandLineAccess(List<Path> read, List<Path> write, boolean isUnconfined) {
+    private CommandLineAccess(List<Path> read, List<Path> write, boolean isUnconfined, boolean hasPrograms) {
         this.read = List.copyOf(read);
         this.write = List.copyOf(write);
         this.isUnconfined = isUnconfined;
+        this.hasPrograms = hasPrograms;
     }
 
     /** Adds the access to the options of all grids that this process starts from now on. */
-    public static CommandLineAccess install(List<Path> read, List<Path> write, boolean isUnconfined) {
-        var access = new CommandLineAccess(read, write, isUnconfined);
+    public static CommandLineAccess install(
+            List<Path> read, List<Path> write, boolean isUnconfined, boolean hasPrograms) {
+        var access = new CommandLineAccess(read, write, isUnconfined, hasPrograms);
         current = access;
         return access;
     }
 
     /** Returns whether any access was given that no grid has used. */
     public boolean isUnused() {
-        return !wasUsed && (isUnconfined || !read.isEmpty() || !write.isEmpty());
+        return !wasUsed && (isUnconfined || hasPrograms || !read.isEmpty() || !write.isEmpty());
     }
 
     static LocalOptions addTo(LocalOptions options) {
@@ -51,6 +54,7 @@ public final class CommandLineAccess {
                 options.consolePort(),
                 Stream.concat(options.read().stream(), access.read.stream()).toList(),
                 Stream.concat(options.write().stream(), access.write.stream()).toList(),
-                options.unconfined() || access.isUnconfined);
+                options.unconfined() || access.isUnconfined,
+                options.programs() || access.hasPrograms);
     }
 }

@@ -31,6 +31,8 @@ final class LocalTaskPolicy {
     /** Number of tasks per slot that may wait for each other at the same time. */
     private static final int MAX_WAITING_TASKS = 24;
 
+    private static final int MAX_PROCESSES = 10_000;
+    private static final long LARGEST_PROGRAM_BYTES = 1L << 38;
     private static final String READ = "read";
     private static final long LARGEST_FILE_BYTES = 1L << 44;
 
@@ -161,7 +163,19 @@ final class LocalTaskPolicy {
             lines.add("    permission java.net.SocketPermission \"" + HostPort.text(host.host(), host.port())
                     + "\", \"connect\";");
         }
-        lines.add("};\n");
+        lines.add("};");
+        if (!options.unconfined()) {
+            lines.add("grant principal org.gridspace.policy.OwnerPrincipal \"self\" {");
+            List<String> limits = new ArrayList<>(List.of(limit("disk", LARGEST_FILE_BYTES)));
+            if (options.programs()) {
+                lines.add("    permission java.io.FilePermission \"/usr/-\", \"read,execute\";");
+                limits.addAll(
+                        List.of(limit("processes", MAX_PROCESSES), limit("program-memory", LARGEST_PROGRAM_BYTES)));
+            }
+            limits.forEach(limit -> lines.add("    permission org.gridspace.policy.ResourcePermission " + limit + ";"));
+            lines.add("};");
+        }
+        lines.add("");
         return String.join("\n", lines);
     }
 
@@ -175,9 +189,10 @@ final class LocalTaskPolicy {
                 limit("native-memory", NATIVE_MEMORY_BYTES),
                 limit("threads", MAX_THREADS),
                 limit("scratch", SCRATCH_BYTES),
-                limit("file-size", options.write().isEmpty() ? SCRATCH_BYTES : LARGEST_FILE_BYTES),
+                limit("file-size", LARGEST_FILE_BYTES),
                 limit("files", 1_000_000),
                 limit("result", 1L << 30),
+                limit("result-files", LARGEST_FILE_BYTES),
                 limit("output", 16 * MEBI),
                 "\"wall-time\", \"" + longest + "\"",
                 "\"cpu-time\", \"none\"");

@@ -62,7 +62,8 @@ final class TaskDiagnostics implements AutoCloseable {
                 options.consolePort(),
                 options.read(),
                 write,
-                options.unconfined());
+                options.unconfined(),
+                options.programs());
     }
 
     /** Moves the recordings to the place that the option names. */

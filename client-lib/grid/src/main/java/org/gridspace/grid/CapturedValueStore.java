@@ -1,12 +1,16 @@
 package org.gridspace.grid;
 
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.gridspace.code.BlobStore;
 import org.gridspace.code.CountedBlob;
 import org.gridspace.code.LargeValueRegistry;
 import org.gridspace.code.SharedValues;
+import org.gridspace.task.file.FileContent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +21,8 @@ final class CapturedValueStore implements BlobStore {
     private final JobInputStore inputs;
     private final LargeValueRegistry large;
     private final @Nullable SharedValues shared;
-    private final List<CountedBlob> storedValues = new ArrayList<>(); // guarded by this
+    private final List<CountedBlob> storedValues = new ArrayList<>(); // guarded by this, as is the next field
+    private final Map<FileContent, FileContent> storedFiles = new HashMap<>();
 
     /**
      * Creates an empty store.
@@ -46,6 +51,23 @@ final class CapturedValueStore implements BlobStore {
     }
 
     @Override
+    public synchronized FileContent storeFile(FileContent content) throws IOException {
+        FileContent form = storedFiles.get(content);
+        if (form == null) {
+            CountedBlob blob = inputs.files().retain(content);
+            keep(blob);
+            form = content.withBlob(blob.name());
+            storedFiles.put(content, form);
+        }
+        return form;
+    }
+
+    @Override
+    public boolean sharesFiles() {
+        return inputs.isInProcess();
+    }
+
+    @Override
     public UUID job() {
         return inputs.job();
     }
@@ -64,6 +86,7 @@ final class CapturedValueStore implements BlobStore {
     synchronized void release() {
         storedValues.forEach(CountedBlob::release);
         storedValues.clear();
+        storedFiles.clear();
     }
 
     /** Returns the size of the stored values. */

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.gridspace.client.piece.FolderArchiver;
+import org.gridspace.task.file.FolderArchiver;
 import org.gridspace.travel.SecretDetector;
 import org.jspecify.annotations.Nullable;
 

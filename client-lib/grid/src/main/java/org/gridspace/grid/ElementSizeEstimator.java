@@ -8,6 +8,7 @@ import java.util.Set;
 import org.gridspace.graph.GraphSizeEstimator;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.WriteHooks;
+import org.gridspace.task.GridFile;
 import org.gridspace.task.SharedObject;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,9 @@ final class ElementSizeEstimator {
     private long seen;
 
     long bytesOf(@Nullable Object element) {
+        if (element instanceof GridFile file) {
+            return bytesOfFile(file);
+        }
         long known = GraphSizeEstimator.knownBytes(element);
         if (known >= 0) {
             return known;
@@ -34,6 +38,11 @@ final class ElementSizeEstimator {
         }
         seen++;
         return sampledBytes;
+    }
+
+    /** A large file is not in memory, but it fills its batch. */
+    private static long bytesOfFile(GridFile file) {
+        return file.name().length() + Math.min(file.size(), MapBatchSizer.TARGET_BYTES);
     }
 
     private final class Sample extends OutputStream implements WriteHooks {
@@ -60,7 +69,7 @@ final class ElementSizeEstimator {
             if (previous.contains(object) || object instanceof SharedObject) {
                 return null;
             }
-            long known = GraphSizeEstimator.knownBytes(object);
+            long known = object instanceof GridFile file ? bytesOfFile(file) : GraphSizeEstimator.knownBytes(object);
             bytes += Math.max(0, known);
             return known < 0 ? object : null;
         }

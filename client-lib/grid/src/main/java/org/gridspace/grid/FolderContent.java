@@ -14,9 +14,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.gridspace.client.piece.FolderArchiver;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.PathFingerprint;
+import org.gridspace.task.file.FolderArchiver;
 
 /**
  * The files of a class path folder, without its {@link PrivateFolders}. Symbolic links are followed. Names are relative

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.gridspace.client.piece.FolderArchiver;
 import org.gridspace.disk.Os;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.task.file.FolderArchiver;
 import org.gridspace.travel.SecretDetector;
 
 /**

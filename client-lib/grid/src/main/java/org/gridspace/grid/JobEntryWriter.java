@@ -80,6 +80,7 @@ final class JobEntryWriter {
                                 && !context.outage().isClosed(),
                         context::print,
                         Timeout.SPACE_OUTAGE.nanos()));
+        inputs.files().setWorkersTrusted(trusted.needsProof());
         this.large = new LargeValueRegistry(inputs::storeCaptured);
         this.factories = captured(null);
         var uploader = new ClassPathUploader(inputs, session.classPathCache(), PrivateFolders.ofUser());

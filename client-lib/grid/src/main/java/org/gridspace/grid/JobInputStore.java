@@ -38,6 +38,7 @@ final class JobInputStore implements AutoCloseable {
     private final boolean inProcess;
 
     private final RetainedBlobs blobs;
+    private final SentFiles files = new SentFiles(this);
     private final @Nullable FullDiskWait fullDisk;
 
     /**
@@ -55,6 +56,14 @@ final class JobInputStore implements AutoCloseable {
         this.job = job;
         this.inProcess = client.isNear();
         this.blobs = new RetainedBlobs(job, client, timer, onOutage);
+    }
+
+    SentFiles files() {
+        return files;
+    }
+
+    boolean isInProcess() {
+        return inProcess;
     }
 
     RetainedBlobs blobs() {
@@ -82,17 +91,17 @@ final class JobInputStore implements AutoCloseable {
             }
             boolean isFolder = Files.isDirectory(path);
             String what = "input " + name + " (" + path + ")";
-            ContentWriter files = new InputFile(path);
+            ContentWriter content = new InputFile(path);
             if (isFolder) {
                 try {
                     var folder = new InputFolder(path, privateFolders, areWorkersTrusted);
                     folder.omissions(name).ifPresent(DifferenceWarnings::report);
-                    files = folder;
+                    content = folder;
                 } catch (IOException e) {
                     throw new IllegalArgumentException(what + " cannot be read: " + e, e);
                 }
             }
-            entries.add(entry(name, isFolder, storeRetained(what, files, files)));
+            entries.add(entry(name, isFolder, storeRetained(what, content, content)));
         });
         return entries;
     }
@@ -124,7 +133,7 @@ final class JobInputStore implements AutoCloseable {
         }
     }
 
-    private RetainedBlobs.Blob store(String what, ContentWriter writing, @Nullable ContentWriter files) {
+    RetainedBlobs.Blob store(String what, ContentWriter writing, @Nullable ContentWriter files) {
         try {
             return upload(() -> blobs.store(what, writing, files));
         } catch (ProtocolException | ChunkRejectedException e) {

@@ -95,6 +95,7 @@ final class JobMaster {
         this.statusReader = new TaskStatusReader(session::client, job);
         this.reader =
                 new ResultReader(allowLists, options.trust().maxResultBytes(), client.pieces(), sender.warnings());
+        reader.files().setInputs(sender.inputs());
         // The results of a quorum all come the same way, and tasks in this process need no files.
         boolean usesFiles =
                 session.workerMonitor() != null && options.scheduling().needs().quorum() <= 1;
@@ -315,6 +316,7 @@ final class JobMaster {
         outage.close();
         CompletableFuture<?> closed = CompletableFuture.allOf(connection.get().closeAtExit(), sender.close());
         resultFolder.close();
+        reader.files().close();
         return outage.isOngoing() ? CompletableFuture.completedFuture(null) : closed;
     }
 
@@ -390,6 +392,7 @@ final class JobMaster {
         CompletableFuture<?> disconnected =
                 connection.close(CompletableFuture.runAsync(heap::close, session.callbacks()));
         resultFolder.close();
+        reader.files().close();
         dispatcher.quorumReport().forEach(context::print);
         CompletableFuture<?> dispatchClosed = dispatcher.close();
         CompletableFuture<?> creditsWritten = CompletableFuture.supplyAsync(creditReporter::report, session.callbacks())

@@ -136,6 +136,8 @@ public record JobOptions(
         /** No task has a smaller heap, so a smaller number most likely lacks its unit by mistake. */
         private static final long MIN_MEMORY_WITHOUT_UNIT = 16L << 20;
 
+        private static final long MAX_PROGRAM_MEMORY = 1L << 48;
+
         private final Map<String, byte[]> resources = new LinkedHashMap<>();
         private final Map<String, Path> inputs = new LinkedHashMap<>();
         private SandboxDemand sandbox = SandboxDemand.PROCESS;
@@ -289,13 +291,27 @@ public record JobOptions(
 
         /**
          * Sets the number of worker slots that each task occupies. Use this for tasks that compute on several threads.
-         * The default is 1.
+         * The worker runs that many fewer other tasks, and sets {@code OMP_NUM_THREADS} for granted programs. The default is 1.
          *
          * @param each the number of slots per task, at least 1
          * @return this builder
          */
         public Builder slots(int each) {
             slots = each;
+            return this;
+        }
+
+        /**
+         * Sets the memory that the programs of one task need together. The task occupies enough slots to cover it. By default,
+         * programs get what the worker's policy grants for the task's slots.
+         *
+         * @param size a size such as {@code 4g}
+         * @return this builder
+         */
+        public Builder programMemory(String size) {
+            String label = JobNeeds.PROGRAM_MEMORY + "=" + ByteSizes.parseClamped(size, MAX_PROGRAM_MEMORY);
+            labels.removeIf(JobNeeds::isProgramMemory);
+            labels.add(label);
             return this;
         }
 

@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.TaskFailed;
@@ -43,26 +44,32 @@ final class JobOutcomes implements JobTasks.Outcomes {
             long arrivedNanos,
             TaskFuture<?> printsTo,
             TaskFuture<?> into,
-            Runnable then) {
+            Consumer<TaskFuture<?>> then) {
         if (trusted.needsProof()
                 && !isTrusted
                 && !ResultEntry.Kind.CANCELLED.toString().equals(result.kind)) {
             discard(result);
             into.fail(new TaskFailed(
                     "the job is for trusted workers only, but an untrusted worker has returned a result"));
-            then.run();
+            then.accept(into);
             return;
         }
         reader.schedule(result, () -> {
+            boolean isReady = false;
             try {
                 if (catchUp(arrivedNanos)) {
                     connection.get().output().complete(result, printsTo);
-                    reader.complete(into, result, isTrusted);
+                    isReady = true;
                 } else {
                     into.fail(state.lost("was unreachable for too long"));
                 }
             } finally {
-                then.run();
+                if (!isReady) {
+                    then.accept(into);
+                }
+            }
+            if (isReady) {
+                reader.complete(into, result, isTrusted, then);
             }
         });
     }

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.TaskFailed;
@@ -54,7 +55,7 @@ final class JobTasks {
                 long arrivedNanos,
                 TaskFuture<?> printsTo,
                 TaskFuture<?> into,
-                Runnable then);
+                Consumer<TaskFuture<?>> then);
 
         /** Called when a result is accepted as the outcome of its task. */
         void onAccepted(ResultEntry result);
@@ -167,6 +168,8 @@ final class JobTasks {
 
         /** The future into which the latest result is read. Cancelling it ends the download of a large result. */
         private volatile @Nullable TaskFuture<?> reading;
+
+        private volatile long fileBytes;
 
         private volatile boolean avoidsBatches;
         private volatile boolean runsAlone;
@@ -289,13 +292,10 @@ final class JobTasks {
                 trial.cancel(false);
             }
             var vote = new CompletableFuture<ResultVote>();
-            outcomes.read(
-                    result,
-                    isTrusted,
-                    arrivedNanos,
-                    submitted.future(),
-                    trial,
-                    () -> vote.complete(review(voteOf(result, trial, isTrusted), arrivedNanos)));
+            outcomes.read(result, isTrusted, arrivedNanos, submitted.future(), trial, read -> {
+                fileBytes = read.resultBytes();
+                vote.complete(review(voteOf(result, read, isTrusted), arrivedNanos));
+            });
             return vote;
         }
 
@@ -363,8 +363,9 @@ final class JobTasks {
         private void complete(TaskFuture<?> future, ResultVote vote) {
             future.setWorker(vote.result().worker);
             if (!future.isDone()) {
-                future.setResult(vote.result().kind, ResultReader.sizeOf(vote.result()));
-                lifecycle.statistics().addResultBytes(future.resultBytes());
+                long bytes = ResultReader.sizeOf(vote.result());
+                future.setResult(vote.result().kind, bytes + fileBytes);
+                lifecycle.statistics().addResultBytes(bytes);
             }
             Throwable failure = vote.failure();
             if (vote.isCancellation() || future.isCancelled()) {

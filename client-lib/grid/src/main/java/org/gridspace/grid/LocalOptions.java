@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param read the files and folders that tasks may read besides the working directory
  * @param write the files and folders that tasks may read and change
  * @param unconfined whether tasks run without a sandbox
+ * @param programs whether tasks may start programs inside their sandbox
  */
 @PublicApi
 public record LocalOptions(
@@ -48,7 +49,8 @@ public record LocalOptions(
         int consolePort,
         List<Path> read,
         List<Path> write,
-        boolean unconfined) {
+        boolean unconfined,
+        boolean programs) {
     private static final int MAX_PORT = 65_535;
     private static final long MIN_MEMORY = 16L << 20;
     private static final Duration MIN_TIME = Duration.ofMillis(10);
@@ -69,9 +71,9 @@ public record LocalOptions(
         network = List.copyOf(network);
         read = read.stream().map(path -> path.toAbsolutePath().normalize()).toList();
         write = write.stream().map(path -> path.toAbsolutePath().normalize()).toList();
-        if (policy != null && (unconfined || !read.isEmpty() || !write.isEmpty())) {
+        if (policy != null && (unconfined || programs || !read.isEmpty() || !write.isEmpty())) {
             throw new IllegalArgumentException(
-                    "read, write and unconfined cannot be combined with a policy file; grant the paths in the file instead: "
+                    "read, write, programs and unconfined cannot be combined with a policy file; grant the access in the file instead: "
                             + policy);
         }
         jvmOptions = joined(jvmOptions);
@@ -98,7 +100,7 @@ public record LocalOptions(
             @Nullable Path policy,
             List<String> jvmOptions,
             int consolePort) {
-        this(workers, memoryBytes, time, network, policy, jvmOptions, consolePort, List.of(), List.of(), false);
+        this(workers, memoryBytes, time, network, policy, jvmOptions, consolePort, List.of(), List.of(), false, false);
     }
 
     /** Creates options without JVM options and without a console. */
@@ -159,6 +161,7 @@ public record LocalOptions(
         private final List<Path> read = new ArrayList<>();
         private final List<Path> write = new ArrayList<>();
         private boolean unconfined;
+        private boolean programs;
         private int workers = ControlGroup.availableProcessors();
         private @Nullable Long memoryBytes;
         private @Nullable Duration time;
@@ -255,6 +258,17 @@ public record LocalOptions(
         }
 
         /**
+         * Lets tasks start the programs below {@code /usr} and in the granted folders. These run inside the task's sandbox, and end
+         * with the task.
+         *
+         * @return this builder
+         */
+        public Builder programs() {
+            programs = true;
+            return this;
+        }
+
+        /**
          * Sets a policy file that defines what tasks may do. The file specifies limits and hosts itself, so it cannot
          * be combined with {@link #memory}, {@link #time}, {@link #network}, {@link #read}, {@link #write} or {@link #unconfined}.
          *
@@ -323,7 +337,7 @@ public record LocalOptions(
                     ? Math.max(MIN_MEMORY, Runtime.getRuntime().maxMemory())
                     : memoryBytes;
             return new LocalOptions(
-                    workers, most, time, network, policy, jvmOptions, consolePort, read, write, unconfined);
+                    workers, most, time, network, policy, jvmOptions, consolePort, read, write, unconfined, programs);
         }
     }
 }

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * results, and resubmits the elements that a batch left unfinished. Confined to one thread, except for {@link #close}.
  */
 final class MapRun implements AutoCloseable {
+    /** The memory that the elements and results of a mapping may take while they wait. */
+    static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
     private static final int MAX_DEATHS = 10;
 
     /** The number of parts into which a failed batch is split, in order to find the element that caused the failure. */
@@ -29,6 +32,8 @@ final class MapRun implements AutoCloseable {
 
     /** A stream stops submitting when it holds this many windows of results that cannot be delivered yet. */
     private static final int HELD_WINDOWS = 4;
+
+    private static final long MAX_WAITING_FILE_BYTES = 256 << 20;
 
     private final MapJobContext target;
     private final MapPlan plan;
@@ -40,7 +45,7 @@ final class MapRun implements AutoCloseable {
     private final MapResultBuffer parts;
     private final ElementCounters.OfMapping counters;
     private final ProgressReporter progress;
-    private final long maxBytes = Runtime.getRuntime().maxMemory() / 8;
+
     private final boolean hasQuorum;
 
     /** Whether each task returns the result of one element as it is, for the job's own comparison of results. */
@@ -81,7 +86,7 @@ final class MapRun implements AutoCloseable {
                         plan.classes(),
                         unused -> new MapBatchSizer(target.scheduling().deadline(), waitedAtNanos));
         this.window =
-                plan.delivery().isStream() && target.serializes() ? MapWindow.ofStream(maxBytes) : new MapWindow();
+                plan.delivery().isStream() && target.serializes() ? MapWindow.ofStream(MAX_BYTES) : new MapWindow();
         this.parts = new MapResultBuffer(plan.isOrdered());
         this.progress = new ProgressReporter(plan.progress(), target.line(), target.uploads());
         this.isTotalKnown = source.total() >= 0;
@@ -252,14 +257,17 @@ final class MapRun implements AutoCloseable {
     private boolean hasRoom() {
         if (running.size() >= window.size() || source.nextIndex() > failedIndex) {
             return false;
-        } else if (running.size() > 0 && running.bytes() >= maxBytes) {
+        } else if (running.size() > 0 && running.bytes() >= MAX_BYTES) {
             return false;
+        } else if (target.uploads().waitingFileBytes().get() >= MAX_WAITING_FILE_BYTES
+                && running.size() >= 2 * Math.max(1, target.slots().getAsLong())) {
+            return false; // each slot has a batch that runs and one that waits
         } else if (plan.delivery() == Delivery.LIST) {
             return true; // a list keeps all results anyway
         } else if (source.firstReturned() != Long.MAX_VALUE) { // the held results may wait for these elements
-            return running.bytes() + parts.bytes() < 2 * maxBytes || running.size() == 0 && !parts.hasNext();
+            return running.bytes() + parts.bytes() < 2 * MAX_BYTES || running.size() == 0 && !parts.hasNext();
         }
-        return running.bytes() + parts.bytes() < maxBytes
+        return running.bytes() + parts.bytes() < MAX_BYTES
                 && (!plan.delivery().isStream() || parts.size() < HELD_WINDOWS * window.size());
     }
 

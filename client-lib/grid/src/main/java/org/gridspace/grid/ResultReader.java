@@ -6,8 +6,10 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.gridspace.client.piece.BlobInputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.ChunkNotFoundException;
@@ -22,6 +24,7 @@ import org.gridspace.graph.ObjectGraph;
 import org.gridspace.job.LocalResult;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
+import org.gridspace.task.file.FileContent;
 import org.gridspace.travel.ResultHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,7 @@ final class ResultReader {
     private final ResultDeserializer deserializer;
 
     private final LargeResultFetcher large;
+    private final ReturnedFiles files;
     private final long maxUntrustedBytes;
 
     /**
@@ -49,6 +53,11 @@ final class ResultReader {
         this.maxUntrustedBytes = maxUntrustedBytes;
         this.deserializer = new ResultDeserializer(allowLists, warnings);
         this.large = new LargeResultFetcher(pieces);
+        this.files = new ReturnedFiles(large, maxUntrustedBytes);
+    }
+
+    ReturnedFiles files() {
+        return files;
     }
 
     /**
@@ -85,13 +94,58 @@ final class ResultReader {
 
     /** Returns whether {@link #complete} has failed a future because a large value could not be fetched. */
     static boolean isTransferFailure(ResultEntry result, Throwable failure) {
-        return ResultEntry.Kind.STORED.toString().equals(result.kind)
+        return TaskCounters.hasReturned(result.kind)
                 && failure.getCause() instanceof LargeResultFetcher.TransferException;
     }
 
     /** Records that the space is lost, so that reads of large results stop waiting for it. */
     void abort(GridException why) {
         large.abort(why);
+    }
+
+    /**
+     * Completes a scratch future like {@link #complete(TaskFuture, ResultEntry, boolean)}, and then fetches the files in its
+     * value on another thread. Its {@linkplain TaskFuture#resultBytes size} becomes that which the files count for.
+     *
+     * @param then gets the future, or a failed one if a file cannot be fetched
+     */
+    void complete(TaskFuture<?> future, ResultEntry result, boolean isTrusted, Consumer<TaskFuture<?>> then) {
+        List<FileContent> arrived = new ArrayList<>(0);
+        List<FileContent> outer = FileContent.collectIn(arrived);
+        boolean isDeferred = false;
+        try {
+            complete(future, result, isTrusted);
+            arrived.removeIf(FileContent::hasBytes);
+            isDeferred = !arrived.isEmpty()
+                    && !future.isCancelled()
+                    && TaskCounters.hasReturned(result.kind)
+                    && future.failure() == null;
+        } finally {
+            FileContent.collectIn(outer);
+            if (!isDeferred) {
+                then.accept(future);
+            }
+        }
+        if (isDeferred) {
+            large.enqueue(0, () -> fetchFiles(arrived, future, result, isTrusted, then));
+        }
+    }
+
+    private void fetchFiles(
+            List<FileContent> arrived,
+            TaskFuture<?> read,
+            ResultEntry result,
+            boolean isTrusted,
+            Consumer<TaskFuture<?>> then) {
+        TaskFuture<?> outcome = read.newScratchFuture();
+        try {
+            read.setResult(result.kind, files.fetch(arrived, result.worker, isTrusted, outcome));
+            outcome = read;
+        } catch (TaskFailed e) {
+            outcome.fail(e);
+        } finally {
+            then.accept(outcome);
+        }
     }
 
     /**
@@ -182,7 +236,7 @@ final class ResultReader {
         if (future.hasFixedValue()) {
             future.succeed(null);
         } else if (!isTrusted && stored.length() > maxUntrustedBytes) {
-            future.fail(tooLarge(stored.length()).toFailure());
+            future.fail(tooLarge(stored.length(), maxUntrustedBytes).toFailure());
         } else if (!isTrusted && !future.isDone() && large.isIncomplete(stored)) { // its length must justify no memory
             future.fail(large.failure(stored, new ChunkNotFoundException(stored.root())));
         } else if (!future.isDone()) {
@@ -202,7 +256,7 @@ final class ResultReader {
         large.drop(stored, result.worker, isTrusted);
     }
 
-    private ResultRefusedException tooLarge(long length) {
+    static ResultRefusedException tooLarge(long length, long maxUntrustedBytes) {
         String why = "it has " + length + " bytes, and the limit is " + maxUntrustedBytes
                 + "; raise it with the job option acceptResultSize";
         return new ResultRefusedException(
@@ -234,7 +288,7 @@ final class ResultReader {
     private @Nullable Object read(byte[] bytes, boolean isTrusted, TaskFuture<?> future)
             throws UnreadableResultException {
         if (!isTrusted && bytes.length > maxUntrustedBytes) {
-            throw tooLarge(bytes.length);
+            throw tooLarge(bytes.length, maxUntrustedBytes);
         }
         Object primitive =
                 ResultHeader.isPresentIn(bytes) ? ObjectGraph.readPrimitive(bytes, ResultHeader.BYTES) : null;

@@ -4,10 +4,13 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the progress bars of a job how far its large uploads are. Thread-safe. */
 final class UploadMonitor {
+    private final AtomicLong waitingFileBytes = new AtomicLong();
+
     private static final long LARGE_BYTES = 8 << 20;
 
     private final Set<Listener> listeners = ConcurrentHashMap.newKeySet();
@@ -48,5 +51,10 @@ final class UploadMonitor {
                 }
             }
         });
+    }
+
+    /** Returns the counter for the size of the uploaded files that unfinished tasks hold. */
+    AtomicLong waitingFileBytes() {
+        return waitingFileBytes;
     }
 }

@@ -21,7 +21,7 @@ public class InputEntry implements Entry {
     public @Nullable UUID job;
     /** The name under which tasks request the input, which is also the name of the file or folder that they receive. */
     public @Nullable String name;
-    /** Whether the input is a folder, stored in the format of {@link org.gridspace.client.piece.FolderArchiver}. */
+    /** Whether the input is a folder, stored in the format of {@link org.gridspace.task.file.FolderArchiver}. */
     public @Nullable Boolean folder;
     /** The number of stored bytes. */
     public @Nullable Long length;

@@ -65,6 +65,12 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
      */
     public static final String DECLINES = "declines";
 
+    /**
+     * The worker registration attribute with the memory that the programs of one task can get, in bytes. A job asks for it with a
+     * label of this name, as in {@code program-memory=1024}, so that it waits for workers that know the option.
+     */
+    public static final String PROGRAM_MEMORY = "program-memory";
+
     private static final Pattern LABEL = Pattern.compile("[a-z0-9][a-z0-9._=-]{0,62}");
     private static final int MAX_LABELS = 64;
     private static final int MAX_QUORUM = 9;
@@ -111,6 +117,7 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
      */
     public Optional<String> lackOf(Map<String, String> worker) {
         var missing = new TreeSet<>(labels);
+        missing.removeIf(JobNeeds::isProgramMemory);
         missing.removeAll(Set.copyOf(List.of(worker.getOrDefault(LABELS, "").split(","))));
         if (!missing.isEmpty()) {
             return Optional.of("lacks the label " + String.join(", ", missing) + " (--label)");
@@ -119,6 +126,10 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
         } else if (number(worker, MEMORY) < memoryBytes) {
             return Optional.of("gives a task only " + (number(worker, MEMORY) >> 20) + " MiB instead of "
                     + (memoryBytes >> 20) + " MiB (the memory limit in its policy, or --memory)");
+        }
+        if (number(worker, PROGRAM_MEMORY) > 0 && number(worker, PROGRAM_MEMORY) < programBytes()) {
+            return Optional.of("gives programs only " + (number(worker, PROGRAM_MEMORY) >> 20)
+                    + " MiB (program-memory in its policy, for each slot)");
         }
         long has = number(worker, "slots");
         return has < slots
@@ -166,5 +177,19 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
                 .collect(Collectors.joining(", or "));
         return Optional.of(
                 "for a suitable worker, but " + (workers.isEmpty() ? "the grid has none" : "each worker " + lacks));
+    }
+
+    /** Returns whether a label asks for {@link #PROGRAM_MEMORY}, rather than for a worker with that label. */
+    public static boolean isProgramMemory(String label) {
+        return label.matches(PROGRAM_MEMORY + "=\\d{1,15}");
+    }
+
+    /** Returns the memory that the programs of a task need, in bytes, or 0 if the job does not say. */
+    public long programBytes() {
+        return labels.stream()
+                .filter(JobNeeds::isProgramMemory)
+                .mapToLong(label -> Long.parseLong(label.substring(PROGRAM_MEMORY.length() + 1)))
+                .max()
+                .orElse(0);
     }
 }

@@ -49,7 +49,7 @@ public final class WorkerFit {
             return !isLender && isUser(needs);
         }
         return (needs.trusted().isEmpty() || needs.trusted().contains(owner))
-                && labels.containsAll(needs.labels())
+                && needs.labels().stream().allMatch(label -> labels.contains(label) || JobNeeds.isProgramMemory(label))
                 && (needs.owner().equals(owner) || needs.user().equals(user) ? ownersMemoryBytes : memoryBytes)
                         >= needs.memoryBytes()
                 && slots >= needs.slotsPerTask()

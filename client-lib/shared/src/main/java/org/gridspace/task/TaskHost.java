@@ -1,6 +1,7 @@
 package org.gridspace.task;
 
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class TaskHost {
     private static final AtomicReference<@Nullable Supplier<JobSpace>> HOST = new AtomicReference<>();
 
+    private static volatile @Nullable BooleanSupplier isInTask;
+
     private TaskHost() {}
 
     /**
@@ -20,13 +23,26 @@ public final class TaskHost {
      *
      * @param host returns the {@code JobSpace} of the running task, or throws {@code IllegalStateException} if no task
      *     is running
+     * @param isTaskThread returns whether the calling thread certainly works for a task, rather than for the program; null if all do
      * @throws IllegalStateException if a host is already installed
      */
-    public static void install(Supplier<JobSpace> host) {
+    public static void install(Supplier<JobSpace> host, @Nullable BooleanSupplier isTaskThread) {
         if (!HOST.compareAndSet(null, host)) {
             throw new IllegalStateException(
                     "this process is already set up to run tasks; a second TaskHost cannot be installed");
         }
+        isInTask = isTaskThread;
+    }
+
+    /** Sets up a process in which all threads work for tasks. */
+    public static void install(Supplier<JobSpace> host) {
+        install(host, null);
+    }
+
+    /** Returns the {@code JobSpace} of the task that the calling thread works for, or null for a thread of the program. */
+    public static @Nullable JobSpace ofThread() {
+        BooleanSupplier check = isInTask;
+        return HOST.get() != null && (check == null || check.getAsBoolean()) ? current() : null;
     }
 
     static JobSpace current() {

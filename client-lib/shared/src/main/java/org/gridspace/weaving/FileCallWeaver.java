@@ -23,6 +23,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 public final class FileCallWeaver {
     private static final String FILE = "java/io/File";
     private static final String PATH = "java/nio/file/Path";
+    private static final String GRID_FILE = "org/gridspace/task/GridFile";
     private static final String READ = "read";
     private static final String WRITE = "write";
     private static final String TEMPORARY = "temporary";
@@ -109,7 +110,8 @@ public final class FileCallWeaver {
 
     /** Stores the arguments in unused variables, so that each of them and the receiver can be reported. */
     private static boolean weave(MethodNode method, MethodInsnNode call, String observer) {
-        if (call.name.startsWith("createTemp")) {
+        if (call.name.startsWith("createTemp")
+                || call.owner.equals(GRID_FILE) && call.name.matches("tempFolder|path")) {
             boolean returnsObject = Type.getReturnType(call.desc).getSort() == Type.OBJECT;
             if (returnsObject) {
                 method.instructions.insert(call, report(observer, TEMPORARY));
@@ -165,6 +167,8 @@ public final class FileCallWeaver {
             return null;
         } else if (WRITERS.contains(call.owner) || call.owner.equals(FILE) && call.name.equals("renameTo")) {
             return WRITE;
+        } else if (call.owner.equals(GRID_FILE) && call.name.matches("of|list|split|range")) {
+            return TEMPORARY; // The content leaves the sandbox.
         } else if (READERS.contains(call.owner)) {
             return READ;
         } else if (call.owner.equals("java/io/RandomAccessFile")) {

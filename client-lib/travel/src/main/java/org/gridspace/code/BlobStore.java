@@ -3,6 +3,7 @@ package org.gridspace.code;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.UUID;
+import org.gridspace.task.file.FileContent;
 import org.jspecify.annotations.Nullable;
 
 /** Stores captured values that are too large to send with every task that uses them. */
@@ -27,6 +28,16 @@ public interface BlobStore {
      */
     @Nullable
     String store(Content content);
+
+    /** Stores a file of the program for as long as this store's other blobs, and returns the form that names its blob. */
+    default FileContent storeFile(FileContent content) throws IOException {
+        return content;
+    }
+
+    /** Returns whether tasks read the program's own files, so that none is worth copying into a task. */
+    default boolean sharesFiles() {
+        return true;
+    }
 
     /** Returns the codec for the values that the job's tasks share, or null if they share none. */
     default @Nullable SharedValues shared() {

@@ -34,8 +34,13 @@ public final class CountedBlob {
     }
 
     /** Adds a user, unless the blob has been deleted already. */
-    boolean tryRetain() {
+    public boolean tryRetain() {
         return users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+    }
+
+    /** Returns whether the blob has users. */
+    public boolean isRetained() {
+        return users.get() > 0;
     }
 
     /** Removes a user. */

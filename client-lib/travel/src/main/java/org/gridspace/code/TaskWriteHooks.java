@@ -1,5 +1,6 @@
 package org.gridspace.code;
 
+import java.io.IOException;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -19,6 +20,7 @@ import org.gridspace.graph.StaticFieldIndex;
 import org.gridspace.graph.TaskRandomSeeder;
 import org.gridspace.graph.UnsafeFieldAccessor;
 import org.gridspace.graph.WriteHooks;
+import org.gridspace.task.file.FileContent;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.travel.value.AttachedState;
 import org.gridspace.travel.value.GeneratorStreams;
@@ -31,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  * the task's code, only the fields that the code uses are written. Confined to one thread.
  */
 final class TaskWriteHooks implements WriteHooks {
+    /** The size up to which a file travels inside the task, which saves several round trips. */
+    private static final int MAX_SMALL_FILE_BYTES = 256 << 10;
+
+    private static final int MAX_SMALL_FILES_BYTES = 3 << 20;
+
     private static final ClassValue<Boolean> CACHES_HASH_CODE = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
@@ -55,6 +62,8 @@ final class TaskWriteHooks implements WriteHooks {
     private final List<Object> stateHolders = new ArrayList<>(0);
     private final List<Object> generators = new ArrayList<>(0);
     private final List<PublishedValue<?>> publishedValues = new ArrayList<>(0);
+    private final List<FileContent> storedFiles = new ArrayList<>(0);
+    private long smallFileBytes;
     private @Nullable Class<?> outerClass;
     private @Nullable Object function;
     private boolean isFunctionNext;
@@ -103,6 +112,7 @@ final class TaskWriteHooks implements WriteHooks {
             generators.addAll(form.written().generators);
             publishedValues.addAll(form.written().publishedValues);
             stateHolders.addAll(form.written().stateHolders);
+            storedFiles.addAll(form.written().storedFiles);
         }
         return this;
     }
@@ -184,9 +194,10 @@ final class TaskWriteHooks implements WriteHooks {
         return functionMethod;
     }
 
-    /** Keeps the broadcast values that the graph refers to for as long as the graph's own blobs. */
+    /** Keeps the broadcast values and files that the graph refers to for as long as the graph's own blobs. */
     void retainPublishedValues() {
         publishedValues.forEach(value -> value.retainFor(blobs));
+        storedFiles.forEach(file -> replaceFile(file, false));
     }
 
     /** Returns the broadcast and per-process values that the graph refers to. */
@@ -212,6 +223,17 @@ final class TaskWriteHooks implements WriteHooks {
             }
         }
         isFunctionNext = object == function;
+        if (object instanceof FileContent file && file.local() != null) {
+            boolean isSmall = !blobs.sharesFiles()
+                    && file.kind() != FileContent.FOLDER
+                    && file.size() <= Math.min(MAX_SMALL_FILE_BYTES, MAX_SMALL_FILES_BYTES - smallFileBytes);
+            if (isSmall) {
+                smallFileBytes += file.size();
+            } else {
+                storedFiles.add(file);
+            }
+            return replaceFile(file, isSmall);
+        }
         if (TaskRandomSeeder.isGenerator(object.getClass())) {
             generators.add(object);
         }
@@ -234,6 +256,14 @@ final class TaskWriteHooks implements WriteHooks {
             shared.warnIfCopied(object);
         }
         return object instanceof CompletableFuture<?> future ? outcomeOf(future) : object;
+    }
+
+    private FileContent replaceFile(FileContent file, boolean isSmall) {
+        try {
+            return isSmall ? file.withBytes() : blobs.storeFile(file);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("a file cannot be sent to a worker: " + e, e);
+        }
     }
 
     /** Leaves out the dependent actions, which a completed future keeps until all of them have run. */
@@ -272,6 +302,7 @@ final class TaskWriteHooks implements WriteHooks {
         if (type.isHidden()
                 || type.getClassLoader() == null
                 || type == StoredPart.class
+                || type == FileContent.class
                 || type == GeneratorStreams.class
                 || AttachedState.class.isAssignableFrom(type)
                 || type == ProcessValue.class) {

@@ -94,7 +94,9 @@ final class CachedFiles {
         try (Stream<Path> files = Files.walk(tree)) {
             for (Iterator<Path> each = files.iterator(); each.hasNext(); ) {
                 Path file = each.next();
-                Os.setMode(file, Files.isDirectory(file) ? "rwxr-xr-x" : "r--r--r--");
+                Os.setMode(
+                        file,
+                        Files.isDirectory(file) ? "rwxr-xr-x" : Files.isExecutable(file) ? "r-xr-xr-x" : "r--r--r--");
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();

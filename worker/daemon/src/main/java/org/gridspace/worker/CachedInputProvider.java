@@ -70,10 +70,10 @@ final class CachedInputProvider implements InputProvider {
         if (fault == null || isOver()) {
             return failure;
         }
-        BlobReference captured = BlobReference.parse(input);
         try {
+            InputCache.InputKey captured = InputCache.InputKey.parse(input);
             if (captured != null) {
-                new BlobDownload(client.pieces()).read(captured, InputStream::read);
+                new BlobDownload(client.pieces()).read(captured.content(), InputStream::read);
             }
         } catch (IOException | RuntimeException e) {
             if (WorkerFault.in(e) == null) {
@@ -103,14 +103,14 @@ final class CachedInputProvider implements InputProvider {
         }
     }
 
-    /** Captured objects are named by a reference to their content. Any task that knows the reference may read them. */
+    /** Captured objects and files are named by a reference to their content. Any task that knows the reference may read them. */
     private CompletableFuture<Path> find(String input) {
-        BlobReference captured = BlobReference.parse(input);
+        InputCache.InputKey captured = InputCache.InputKey.parse(input);
         if (captured == null) {
             return lookup.find(input).thenCompose(found -> borrow(wanted(input, found)));
         }
-        CompletableFuture<Path> path = borrow(InputCache.InputKey.ofValue(captured));
-        downloads.values().add(job, captured, ValueSweeper.hostsOf(client));
+        CompletableFuture<Path> path = borrow(captured);
+        downloads.deleteWithBlob(captured, job, client);
         return path;
     }
 

@@ -17,10 +17,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.FolderArchiver;
-import org.gridspace.client.piece.FolderArchiver.FileQuota;
+import org.gridspace.job.InputEntry;
+import org.gridspace.task.file.FileContent;
+import org.gridspace.task.file.FolderArchiver;
+import org.gridspace.task.file.FolderArchiver.FileQuota;
 import org.gridspace.worker.InputStore.Claim;
 import org.gridspace.worker.sandbox.Sandbox;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches job inputs as files on this worker's disk. Each input is fetched once, however many tasks need it, and is kept
@@ -70,6 +73,18 @@ final class InputCache {
         /** Returns the key of a captured or broadcast value. */
         static InputKey ofValue(BlobReference blob) {
             return new InputKey("captured", false, blob);
+        }
+
+        /** Parses the name under which a task asks for a value, {@code BLOB}, or for a file, {@code BLOB/KIND/NAME}. Returns null for any other. */
+        static @Nullable InputKey parse(String input) {
+            String[] parts = input.split("/", 5);
+            boolean isFile = parts.length == 5;
+            BlobReference blob = BlobReference.parse(isFile ? String.join("/", parts[0], parts[1], parts[2]) : input);
+            if (blob == null || !isFile) {
+                return blob == null ? null : ofValue(blob);
+            }
+            return new InputKey(
+                    InputEntry.requireName(parts[4]), parts[3].equals(String.valueOf(FileContent.FOLDER)), blob);
         }
 
         /** Returns the key of an archive. No master gives a class path entry such a name. */

@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.worker.InputCache.Loan;
@@ -37,6 +40,7 @@ final class InputDownloads implements AutoCloseable {
     private final @Nullable ChunkExchange peers;
     private final Executor threads;
     private final ValueSweeper values;
+    private final Map<BlobReference, Set<InputCache.InputKey>> swept = new ConcurrentHashMap<>();
     /** The bytes that have come from the hosts without passing through {@link #peers}. */
     private final LongAdder directBytes = new LongAdder();
 
@@ -62,9 +66,22 @@ final class InputDownloads implements AutoCloseable {
         return values;
     }
 
+    /** Has a value or a file deleted when its master has deleted the blob, or its job has ended. */
+    void deleteWithBlob(InputCache.InputKey key, UUID job, SpaceClient client) {
+        swept.merge(
+                key.content(),
+                Set.of(key),
+                (some, more) -> some.contains(key)
+                        ? some
+                        : Stream.concat(some.stream(), more.stream()).collect(Collectors.toSet()));
+        values.add(job, key.content(), ValueSweeper.hostsOf(client));
+    }
+
     private boolean deleteValue(BlobReference blob) {
-        boolean isDeleted = cache.store().deleteIfUnused(InputCache.InputKey.ofValue(blob));
+        Set<InputCache.InputKey> keys = swept.getOrDefault(blob, Set.of(InputCache.InputKey.ofValue(blob)));
+        boolean isDeleted = keys.stream().allMatch(cache.store()::deleteIfUnused);
         if (isDeleted) {
+            swept.remove(blob, keys);
             stopServing(key -> key.blobs.equals(List.of(blob)), Runnable::run);
         }
         return isDeleted;

@@ -323,7 +323,7 @@ final class JobProcessPool implements TaskRunnerProvider {
         private @Nullable SandboxProcess borrowUnused(Sandbox sandbox, Binding binding, List<String> options)
                 throws IOException, InterruptedException {
             return binding.trust.isOwn()
-                    ? sandbox.borrowForOwner(BORROW_TIMEOUT, options, wantedHeap(binding.job))
+                    ? sandbox.borrowForOwner(BORROW_TIMEOUT, options, needsOf(binding.job))
                     : sandbox.borrow(BORROW_TIMEOUT, options);
         }
 
@@ -367,14 +367,15 @@ final class JobProcessPool implements TaskRunnerProvider {
         }
     }
 
-    private static long wantedHeap(ActiveJob job) {
-        JobNeeds needs = job.card().needs();
-        return needs == null ? 0 : needs.memoryBytes();
+    private static JobNeeds needsOf(ActiveJob job) {
+        return Objects.requireNonNullElse(job.card().needs(), JobNeeds.NONE);
     }
 
     @Override
     public int slotsOf(LeasedTask task, ActiveJob job) {
-        return task.trust().isOwn() ? usual.ownerAllowance().slotsFor(wantedHeap(job)) : 1;
+        return task.trust().isOwn()
+                ? usual.ownerAllowance().slotsFor(needsOf(job))
+                : needsOf(job).slots();
     }
 
     @Override

@@ -30,6 +30,7 @@ final class ResultAssembler {
     private final boolean isSubtaskResult;
     private final ByteArrayOutputStream inlineBuffer = new ByteArrayOutputStream(0);
     private final Supplier<@Nullable ResultFile> files;
+    private final FileUploader uploader;
     private @Nullable ResultFile file;
     private @Nullable BlobOutputStream blobOutput;
     private @Nullable IOException problem;
@@ -54,8 +55,14 @@ final class ResultAssembler {
     ResultAssembler(Pieces pieces, Executor threads, Supplier<@Nullable ResultFile> files, boolean isSubtaskResult) {
         this.files = files;
         this.pieces = pieces;
+        this.uploader = new FileUploader(pieces, threads);
         this.threads = threads;
         this.isSubtaskResult = isSubtaskResult;
+    }
+
+    /** Returns the receiver of the task's files. */
+    FileUploader files() {
+        return uploader;
     }
 
     /** Appends bytes to the result. Any failure is reported later by {@link #finish}. */
@@ -145,6 +152,7 @@ final class ResultAssembler {
      * @throws IOException if the space's hosts do not accept the result
      */
     void finish(byte[] rest, ResultEntry result) throws IOException {
+        uploader.keep();
         chooseDestination(rest);
         if (file == null && length == 0 && rest.length <= QueuedTaskEntry.MAX_BYTES) {
             result.value = rest;
@@ -180,7 +188,7 @@ final class ResultAssembler {
         }
     }
 
-    private static void drop(BlobReference stored, Pieces pieces) {
+    static void drop(BlobReference stored, Pieces pieces) {
         try {
             pieces.drop(stored);
         } catch (IOException e) {
@@ -190,6 +198,7 @@ final class ResultAssembler {
 
     /** Releases resources when the task has ended. A partially stored result is deleted. */
     void close() {
+        uploader.close();
         if (file != null && !finished) {
             file.delete();
         }
@@ -200,12 +209,12 @@ final class ResultAssembler {
         if (finished) {
             out.close();
         } else {
-            threads.execute(() -> undo(out));
+            threads.execute(() -> undo(out, pieces));
         }
     }
 
     /** Deletes a partial result. It must be finished first, because only finished data has a name to delete it by. */
-    private void undo(BlobOutputStream out) {
+    static void undo(BlobOutputStream out, Pieces pieces) {
         try (out) {
             drop(out.finish(), pieces);
         } catch (IOException e) {

@@ -17,9 +17,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.FolderArchiver;
-import org.gridspace.client.piece.FolderArchiver.FileQuota;
 import org.gridspace.job.ContentKey;
+import org.gridspace.task.file.FolderArchiver;
+import org.gridspace.task.file.FolderArchiver.FileQuota;
 
 /**
  * Reassembles a jar or folder that the master has split into an unencrypted and an encrypted part. A trusted task then

@@ -205,6 +205,21 @@ final class TaskGateway implements TaskRequestHandler {
     }
 
     @Override
+    public void onFilePart(long asked, byte[] part) throws BadFrameException {
+        if (part.length > 0) {
+            result.files().add(asked, part);
+            return;
+        }
+        pause(rateLimiter.asked(0, System.nanoTime()));
+        enter(asked, RequestCategory.REQUEST);
+        try {
+            answered(new Reply.InputIs(asked, result.files().finish(asked).toString()));
+        } catch (IOException e) {
+            answered(new Reply.Refused(asked, Refusal.BAD_REQUEST, String.valueOf(e.getMessage())));
+        }
+    }
+
+    @Override
     public void onOutput(byte[] text, long leftOut) {
         outputForwarder.add(text, leftOut);
     }

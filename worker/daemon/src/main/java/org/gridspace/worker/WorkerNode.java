@@ -110,13 +110,16 @@ public final class WorkerNode implements AutoCloseable {
         ExecutorService answers = WorkerCore.newBlockingExecutor();
         processPool = sandbox.runners(config, line::runLimit, answers);
         ledgerPersister = new LedgerPersister(config);
+        var allowance = new OwnerAllowance(profile, config.memory(), config.slots());
         has = Map.of(
+                JobNeeds.PROGRAM_MEMORY,
+                allowance.maxProgramMemory() == 0 ? "" : String.valueOf(allowance.maxProgramMemory()),
                 "slots",
                 String.valueOf(config.slots()),
                 JobNeeds.MEMORY,
                 String.valueOf(profile.limit(Resource.MEMORY)),
                 JobNeeds.OWNERS_MEMORY,
-                String.valueOf(new OwnerAllowance(profile, config.memory(), config.slots()).maxHeap()),
+                String.valueOf(allowance.maxHeap()),
                 JobNeeds.LABELS,
                 String.join(",", config.lending().labels()),
                 Owner.ATTRIBUTE,

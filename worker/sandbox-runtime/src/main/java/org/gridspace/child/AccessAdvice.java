@@ -64,7 +64,7 @@ final class AccessAdvice {
                 "gives each process its own ",
                 scratch.toString(),
                 ", which is also its home folder, and discards the files that a task has left there."
-                        + " Return their content, or write them to a folder that LocalOptions.builder().write(...), gridspace run --write"
+                        + " Return GridFile.of(path), or write them to a folder that LocalOptions.builder().write(...), gridspace run --write"
                         + " or a java.io.FilePermission in the worker's policy grants");
     }
 
@@ -77,5 +77,11 @@ final class AccessAdvice {
                 "\") or gridspace run --unconfined, or in a worker's policy: permission java.net.SocketPermission \"",
                 address,
                 "\", \"connect\";");
+    }
+
+    static String withoutPrograms() {
+        return START.concat(
+                "does not let tasks start programs. Allow it with LocalOptions.builder().programs() or gridspace run --programs,"
+                        + " or start your own workers with programs.policy, whose clause for the owner has: permission java.io.FilePermission \"/usr/-\", \"read,execute\";");
     }
 }

@@ -59,6 +59,7 @@ final class AccessAdvisor {
     private final boolean hasHosts;
     private final boolean isConfined = !Boolean.getBoolean(SandboxProcessSettings.UNCONFINED);
     private final boolean isIsolated = Boolean.getBoolean(SandboxProcessSettings.ISOLATED);
+    private final boolean hasPrograms = Boolean.getBoolean(SandboxProcessSettings.PROGRAMS);
     private final boolean isRestricted = System.getSecurityManager() instanceof JobSecurityManager;
     private final Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
     private final String scratchName = scratch.toString();
@@ -84,7 +85,7 @@ final class AccessAdvisor {
         boolean hasSocket = false;
         for (Permission each : Collections.list(permissions.elements())) {
             hasSocket |= each instanceof SocketPermission;
-            if (each instanceof FilePermission) {
+            if (each instanceof FilePermission && !each.getActions().equals("execute")) {
                 String name = each.getName();
                 Path path = Path.of(
                         name.endsWith("/-") || name.endsWith("/*") ? name.substring(0, name.length() - 2) : name);
@@ -94,6 +95,7 @@ final class AccessAdvisor {
             }
         }
         granted.remove(scratch);
+
         hasHosts = hasSocket;
     }
 
@@ -159,7 +161,7 @@ final class AccessAdvisor {
             Path path = each.getKey();
             if (each.getValue() == Use.READ && !hasWritten && !Files.exists(path)) {
                 warn(adviceFor(path, Use.READ));
-            } else if (each.getValue() != Use.READ && !isTemporary(path) && hasContent(path)) {
+            } else if (each.getValue() != Use.READ && !isTemporary(path) && hasContent(path) && !holdsTemporary(path)) {
                 warn(AccessAdvice.leftInScratch(scratch));
             }
         }
@@ -200,7 +202,9 @@ final class AccessAdvisor {
             return null;
         }
         String message = String.valueOf(cause.getMessage());
-        if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
+        if (message.startsWith("Cannot run program")) {
+            return hasPrograms ? null : AccessAdvice.withoutPrograms();
+        } else if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
             return isIsolated || hasHosts ? AccessAdvice.closedAddress(ANY_ADDRESS) : null;
         } else if (cause instanceof ConnectException
                 || cause instanceof NoRouteToHostException
@@ -247,9 +251,10 @@ final class AccessAdvisor {
                             ? missing.getName()
                             : missing.getName().concat(":PORT"));
         }
-        Path path = missing instanceof FilePermission && !missing.getActions().equals("execute")
-                ? FileCalls.pathOf(missing.getName())
-                : null;
+        if (missing instanceof FilePermission && missing.getActions().equals("execute")) {
+            return AccessAdvice.withoutPrograms();
+        }
+        Path path = missing instanceof FilePermission ? FileCalls.pathOf(missing.getName()) : null;
         return path == null ? null : denied(path, missing.getActions().startsWith("read") ? Use.READ : Use.WRITE);
     }
 
@@ -297,6 +302,15 @@ final class AccessAdvisor {
     private boolean isTemporary(Path path) {
         for (Path each = path; each != null; each = each.getParent()) {
             if (temporary.contains(each)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean holdsTemporary(Path folder) {
+        for (Path each : temporary) {
+            if (each.startsWith(folder)) {
                 return true;
             }
         }

@@ -25,9 +25,11 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("removal") // needed while supported Java versions have a security manager
 final class BroadcastValueReader implements PerProcessValueCache.Reader {
     private final ClassLoader loader;
+    private final JobSpaceProvider door;
     private final Map<String, Path> files = new ConcurrentHashMap<>();
 
-    BroadcastValueReader(ClassLoader loader) {
+    BroadcastValueReader(ClassLoader loader, JobSpaceProvider door) {
+        this.door = door;
         this.loader = loader;
     }
 
@@ -54,6 +56,11 @@ final class BroadcastValueReader implements PerProcessValueCache.Reader {
             files.remove(input);
         }
         return isDeleted;
+    }
+
+    @Override
+    public void onCreated() throws InterruptedException {
+        door.keepPrograms();
     }
 
     private final class ReadAction implements PrivilegedExceptionAction<@Nullable Object> {

@@ -52,7 +52,7 @@ final class IsolationProbe {
         if (canOpenSocket()) {
             reached.add(SandboxProcessSettings.SOCKETS.get(1));
         }
-        if (canStart()) {
+        if (!Boolean.getBoolean(SandboxProcessSettings.PROGRAMS) && canStart()) {
             reached.add("a program can be started");
         }
         out.begin(FrameType.EXAMINED).number(reached.size());

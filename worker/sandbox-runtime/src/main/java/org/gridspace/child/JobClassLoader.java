@@ -53,7 +53,7 @@ final class JobClassLoader extends URLClassLoader {
     private final TaskDataGuard guard;
 
     private final boolean hasQuorum;
-    private final PerProcessValueCache processValues = new PerProcessValueCache(new BroadcastValueReader(this));
+    private final PerProcessValueCache processValues;
 
     private volatile @Nullable String lastInvalidClass;
 
@@ -66,6 +66,7 @@ final class JobClassLoader extends URLClassLoader {
             byte @Nullable [] taskDataKey) {
         super("job", program, parent);
         this.exposed = parent;
+        this.processValues = new PerProcessValueCache(new BroadcastValueReader(this, parent.door()));
         this.code = code;
         this.files = new JobClassFiles(code);
         this.domain = domain;

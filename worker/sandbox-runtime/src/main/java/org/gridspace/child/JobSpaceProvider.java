@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.gridspace.child.grid.PipeSpaceFactory;
 import org.gridspace.child.protocol.FrameOutput;
+import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.heap.HeapPort;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * use, so a process whose tasks never use the grid does not spend time loading it. Thread-safe.
  */
 final class JobSpaceProvider implements Supplier<JobSpace> {
+    private final boolean hasPrograms = Boolean.getBoolean(SandboxProcessSettings.PROGRAMS);
     private final FrameOutput out;
     private final AtomicLong requestNumbers = new AtomicLong();
     private volatile @Nullable PipeRequestChannel current;
@@ -30,10 +32,16 @@ final class JobSpaceProvider implements Supplier<JobSpace> {
      */
     @Nullable
     PipeRequestChannel open(
-            long jobHigh, long jobLow, int task, AccessControlContext accessContext, JobClassLoader loader) {
+            long jobHigh,
+            long jobLow,
+            int task,
+            AccessControlContext accessContext,
+            JobClassLoader loader,
+            long maxResultBytes) {
         PipeRequestChannel link = task < 0
                 ? null
-                : new PipeRequestChannel(out, requestNumbers, jobHigh, jobLow, task, accessContext, loader);
+                : new PipeRequestChannel(
+                        out, requestNumbers, jobHigh, jobLow, task, accessContext, loader, maxResultBytes);
         current = link;
         return link;
     }
@@ -44,6 +52,22 @@ final class JobSpaceProvider implements Supplier<JobSpace> {
         current = null;
         if (link != null) {
             link.end();
+            link.cleanUp();
+        }
+    }
+
+    /** Tells the worker to spare the programs that are running now, where tasks may start any. */
+    void keepPrograms() throws InterruptedException {
+        if (hasPrograms) {
+            link().keepPrograms();
+        }
+    }
+
+    /** Called when an element of the current task has ended. */
+    void endElement() {
+        PipeRequestChannel link = current;
+        if (link != null) {
+            link.cleanUp();
         }
     }
 

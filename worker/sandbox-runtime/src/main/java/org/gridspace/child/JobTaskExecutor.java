@@ -52,7 +52,7 @@ final class JobTaskExecutor {
         this.group = group;
         this.signs = signs;
         this.output = output;
-        this.batchHost = new SandboxBatchHost(output);
+        this.batchHost = new SandboxBatchHost(output, door);
         this.door = door;
         this.granted = new ArrayList<>();
         for (PermissionSpec permit : settings.permissions()) {
@@ -129,7 +129,7 @@ final class JobTaskExecutor {
         batchHost.setTask(number);
         Subtasks.reset();
         Thread.currentThread().setName("gridspace-task-".concat(Integer.toString(number)));
-        door.open(jobHigh, jobLow, number, accessContext, code);
+        door.open(jobHigh, jobLow, number, accessContext, code, settings.resultBytes());
         ProgramStateRestorer state = program == null ? new ProgramStateRestorer(code) : program;
         program = state;
         run(

@@ -13,6 +13,7 @@ final class LimitClassifier {
     private static final int MAX_DEPTH = 16;
 
     private final boolean isConfined = !Boolean.getBoolean(SandboxProcessSettings.UNCONFINED);
+    private final boolean hasPrograms = Boolean.getBoolean(SandboxProcessSettings.PROGRAMS);
     private final boolean scratch;
 
     /**
@@ -80,7 +81,7 @@ final class LimitClassifier {
             return "file-size";
         }
         if (message.startsWith("Cannot run program")) {
-            return "processes";
+            return hasPrograms ? null : "processes";
         }
         return scratch && message.endsWith("No space left on device") ? "scratch" : null;
     }

@@ -1,6 +1,7 @@
 package org.gridspace.child;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.AccessControlContext;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
@@ -12,6 +13,7 @@ import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
 import org.gridspace.child.protocol.PendingTaskRequests;
 import org.gridspace.child.protocol.RequestCategory;
+import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.child.protocol.TaskRequestChannel;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.heap.EmptyObjectFactory;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * when the pipe is full.
  */
 final class PipeRequestChannel implements TaskRequestChannel {
+    private static final Path TEMPORARY =
+            Path.of(System.getProperty(SandboxProcessSettings.DISK, System.getProperty("java.io.tmpdir")));
+
     private final FrameOutput out;
     private final AtomicLong requestNumbers;
     private final long jobHigh;
@@ -36,7 +41,9 @@ final class PipeRequestChannel implements TaskRequestChannel {
     private final int task;
     private final AccessControlContext accessContext;
     private final JobClassLoader loader;
+    private final long maxResultBytes;
     private final PendingTaskRequests open = new PendingTaskRequests();
+    private volatile @Nullable Runnable cleanup;
     private @Nullable JobSpace space; // Guarded by this, as is the next field.
     private @Nullable HeapPort heap;
 
@@ -51,7 +58,9 @@ final class PipeRequestChannel implements TaskRequestChannel {
             long jobLow,
             int task,
             AccessControlContext accessContext,
-            JobClassLoader loader) {
+            JobClassLoader loader,
+            long maxResultBytes) {
+        this.maxResultBytes = maxResultBytes;
         this.out = out;
         this.requestNumbers = requestNumbers;
         this.jobHigh = jobHigh;
@@ -127,6 +136,47 @@ final class PipeRequestChannel implements TaskRequestChannel {
     @Override
     public boolean submit(long number, byte[] task) throws InterruptedException {
         return open.reserve(number, RequestCategory.REQUEST) && send(FrameType.SUBMIT, number, task, task.length);
+    }
+
+    @Override
+    public boolean sendsFiles() {
+        return true;
+    }
+
+    @Override
+    public boolean sendFile(long number, byte[] bytes, int length) throws InterruptedException {
+        return (length > 0 || open.reserve(number, RequestCategory.REQUEST))
+                && send(FrameType.FILE, number, bytes, length);
+    }
+
+    @Override
+    public Path temporaryFolder() {
+        return TEMPORARY;
+    }
+
+    @Override
+    public long maxResultBytes() {
+        return maxResultBytes;
+    }
+
+    @Override
+    public void cleanUpWith(Runnable action) {
+        cleanup = action;
+    }
+
+    void keepPrograms() throws InterruptedException {
+        long number = number();
+        if (open.reserve(number, RequestCategory.REQUEST) && send(FrameType.KEEP_PROGRAMS, number, new byte[0], 0)) {
+            open.await(number);
+        }
+    }
+
+    /** Deletes the temporary folders of the task or element that has ended. */
+    void cleanUp() {
+        Runnable action = cleanup;
+        if (action != null) {
+            action.run();
+        }
     }
 
     @Override
@@ -294,7 +344,7 @@ final class PipeRequestChannel implements TaskRequestChannel {
             }
             try {
                 out.begin(type);
-                if (type == FrameType.SUBMIT) {
+                if (type != FrameType.ASK) {
                     out.longNumber(number);
                 }
                 out.rest(bytes, length).send();

@@ -15,7 +15,7 @@ import java.util.PropertyPermission;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The security policy of a sandbox process. The runtime has all permissions, the codec has those that it needs to
+ * The security policy of a sandbox process. The runtime has all permissions, the codec has the job's and those that it needs to
  * serialize objects, JDK modules have their standard permissions, and all other code has the job's permissions.
  * Thread-safe.
  *
@@ -80,7 +80,7 @@ final class RuntimePolicy extends Policy {
         if (isModule(source)) {
             return isMissingFromDefaultPolicy(source, permission) || platform().implies(domain, permission);
         }
-        return (isCodec(source) ? codecPermissions : job).implies(permission);
+        return isCodec(source) && codecPermissions.implies(permission) || job.implies(permission);
     }
 
     /**

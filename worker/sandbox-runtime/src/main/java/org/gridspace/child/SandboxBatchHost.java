@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("removal") // needed while supported Java versions have a security manager
 final class SandboxBatchHost implements BatchHost {
     private final CapturedOutput output;
+    private final JobSpaceProvider door;
     private @Nullable JobClassLoader loader;
     private int number = -1; // guarded by this, as is the next field
     private boolean isUnstoppable;
     private volatile boolean isCancelled;
 
-    SandboxBatchHost(CapturedOutput output) {
+    SandboxBatchHost(CapturedOutput output, JobSpaceProvider door) {
+        this.door = door;
         this.output = output;
     }
 
@@ -74,6 +76,11 @@ final class SandboxBatchHost implements BatchHost {
     @Override
     public void onFailure(Throwable failure) {
         Objects.requireNonNull(loader).advisor().explain(failure);
+    }
+
+    @Override
+    public void endElement() {
+        door.endElement();
     }
 
     @Override

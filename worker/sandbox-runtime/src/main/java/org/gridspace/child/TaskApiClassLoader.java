@@ -74,6 +74,10 @@ final class TaskApiClassLoader extends ClassLoader {
         }
     }
 
+    JobSpaceProvider door() {
+        return door;
+    }
+
     /** Returns whether the job has loaded any of the classes that implement shared objects. */
     boolean usesSharedObjects() {
         return usesSharedObjects;

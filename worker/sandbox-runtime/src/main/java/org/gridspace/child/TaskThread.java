@@ -20,7 +20,9 @@ final class TaskThread extends Thread {
 
     /** Lets the worker wait for the last output of the programs that a task has started, where it can start any. */
     private final @Nullable FileOutputStream error =
-            Boolean.getBoolean(SandboxProcessSettings.UNCONFINED) ? new FileOutputStream(FileDescriptor.err) : null;
+            Boolean.getBoolean(SandboxProcessSettings.UNCONFINED) || Boolean.getBoolean(SandboxProcessSettings.PROGRAMS)
+                    ? new FileOutputStream(FileDescriptor.err)
+                    : null;
 
     private volatile @Nullable Frame pendingFrame;
 

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
                     + " Grid.connect(System.getProperty(\"gridspace.uri\")). That property refers to the"
                     + " grid given by --tracker or found on this network. If no grid is found, a"
                     + " temporary grid with two workers is started on this machine.",
-            "The options --console, --read, --write and --unconfined count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before"
+            "The options --console, --read, --write, --programs and --unconfined count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before"
                     + " program arguments that look like these options."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
@@ -105,6 +105,12 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
     private List<Path> write = new ArrayList<>();
 
     @Option(
+            names = "--programs",
+            preprocessor = BeforeProgramOnly.class,
+            description = "Let those tasks start programs inside their sandbox. Default: off.")
+    private boolean programs;
+
+    @Option(
             names = "--unconfined",
             preprocessor = BeforeProgramOnly.class,
             description =
@@ -140,13 +146,13 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         if (detach) {
             return detach();
         }
-        CommandLineAccess access = CommandLineAccess.install(read, write, unconfined);
+        CommandLineAccess access = CommandLineAccess.install(read, write, unconfined, programs);
         try {
             return run();
         } finally {
             if (access.isUnused()) {
                 err().println(
-                                "gridspace run: --read, --write and --unconfined had no effect, because the program has started no grid of its own; on another grid, each worker's policy decides");
+                                "gridspace run: --read, --write, --programs and --unconfined had no effect, because the program has started no grid of its own; on another grid, each worker's policy decides");
                 err().flush();
             }
         }

@@ -31,6 +31,8 @@ class BenchTasksIT {
                         "broadcast",
                         "results",
                         "straggler",
+                        "thumbnails",
+                        "folder",
                         "captured"))
                 .containsPattern("^grid: .* gridspace +threads +to reach\n")
                 .containsPattern("(?m)^trivial, task/s .*\n  speed-up of gridspace +[0-9.]+ ×$")

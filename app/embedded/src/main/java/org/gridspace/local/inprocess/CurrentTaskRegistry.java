@@ -20,7 +20,7 @@ final class CurrentTaskRegistry {
     private static final Set<JobSpace> RUNNING = ConcurrentHashMap.newKeySet();
 
     static {
-        TaskHost.install(CurrentTaskRegistry::current);
+        TaskHost.install(CurrentTaskRegistry::current, () -> CURRENT.get() != null && RUNNING.contains(CURRENT.get()));
     }
 
     private CurrentTaskRegistry() {}

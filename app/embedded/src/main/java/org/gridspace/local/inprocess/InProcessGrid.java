@@ -27,25 +27,31 @@ public final class InProcessGrid extends ForwardingGrid {
     private final LocalConsole console;
     private volatile boolean isClosed;
 
-    private InProcessGrid(EmbeddedSpace space, HostedGrid grid, InProcessTaskPool threads, LocalConsole console) {
+    private InProcessGrid(
+            EmbeddedSpace space, HostedGrid grid, InProcessTaskPool threads, LocalConsole console, int slots) {
         super(grid);
         this.space = space;
         this.grid = grid;
         this.threads = threads;
         this.console = console;
-        int slots = Math.max(MIN_SLOTS, Runtime.getRuntime().availableProcessors());
+
         this.worker = InProcessWorker.start(NAME, space.space(), slots, threads::runnerFor);
     }
 
     /** Starts an in-process grid. */
     public static InProcessGrid start() {
+        return start(Math.max(MIN_SLOTS, Runtime.getRuntime().availableProcessors()));
+    }
+
+    /** Starts a grid that runs the given number of tasks at once. */
+    public static InProcessGrid start(int slots) {
         LocalConsole console = LocalConsole.ifRequested(ConsoleProvider.NO_PORT);
         EmbeddedSpace space = EmbeddedSpace.start(NAME);
         var threads = new InProcessTaskPool();
         InProcessGrid started;
         try {
             started = new InProcessGrid(
-                    space, HostedGrid.around(space.space(), threads::registerProgram), threads, console);
+                    space, HostedGrid.around(space.space(), threads::registerProgram), threads, console, slots);
         } catch (GridUnavailable e) { // not expected: no network is involved
             space.close();
             throw e;

@@ -27,6 +27,7 @@ final class InProcessTaskChannel implements TaskRequestChannel {
     private final PerProcessValueCache processValues;
     private final AtomicLong numbers = new AtomicLong();
     private final PendingTaskRequests open = new PendingTaskRequests();
+    private volatile Runnable cleanup = () -> {};
 
     /** A message from the task to its worker. */
     interface Message {
@@ -148,6 +149,16 @@ final class InProcessTaskChannel implements TaskRequestChannel {
     /** Marks the task as finished. No more of its requests reach the space, even from threads that it left running. */
     void end() {
         open.end();
+    }
+
+    @Override
+    public void cleanUpWith(Runnable action) {
+        cleanup = action;
+    }
+
+    /** Deletes the temporary folders of the task or element that has ended. */
+    void cleanUp() {
+        cleanup.run();
     }
 
     @Override

@@ -107,6 +107,7 @@ final class ThreadTaskRunner implements TaskRunner {
         try {
             reply = executeTask(task, port);
         } finally {
+            port.cleanUp();
             CurrentTaskRegistry.end(space);
             own.setContextClassLoader(before);
             leave();
@@ -148,7 +149,7 @@ final class ThreadTaskRunner implements TaskRunner {
         try {
             Object value = null;
             if (body instanceof MapBatch batch) {
-                value = batch.call(hostOf(batch));
+                value = batch.call(hostOf(batch, port));
             } else if (body instanceof Callable<?> callable) {
                 value = callable.call();
             } else if (body instanceof Runnable runnable) {
@@ -166,8 +167,13 @@ final class ThreadTaskRunner implements TaskRunner {
         }
     }
 
-    private BatchHost hostOf(MapBatch batch) {
+    private BatchHost hostOf(MapBatch batch, InProcessTaskChannel port) {
         return new BatchHost() {
+            @Override
+            public void endElement() {
+                port.cleanUp();
+            }
+
             @Override
             public @Nullable Object copy(Object result) throws IOException {
                 return BatchHost.copy(result, TaskOutcomeSerializer.hooksOf(batch), program, ReadHooks.TRUSTING);

@@ -11,11 +11,13 @@ import java.util.function.Predicate;
 public final class DeserializationHookPolicy implements Predicate<Class<?>> {
     /** Listed by name, because a sandbox process loads these classes only when a task uses them. */
     private static final Set<String> TASK_API = Set.of(
+            "org.gridspace.task.GridFile",
             "org.gridspace.task.JobSpaceException",
             "org.gridspace.task.JobSpaceException$Happened",
             "org.gridspace.task.JobSpaceException$Reason",
             "org.gridspace.task.SerializedOptional",
             "org.gridspace.task.SubtaskFailed",
+            "org.gridspace.task.file.FileContent",
             "org.gridspace.task.heap.BareObject",
             "org.gridspace.task.heap.Cell",
             "org.gridspace.task.heap.HeapFailure",

@@ -23,6 +23,9 @@ public interface BatchHost {
     /** Receives the failure of an element, to which it may add advice. */
     default void onFailure(Throwable failure) {}
 
+    /** Called between two elements. */
+    default void endElement() {}
+
     /** Gives the next element the full limit for output. Returns false if the batch has printed too much for that. */
     default boolean renewOutputLimit() {
         return true;

@@ -88,6 +88,9 @@ public final class MapBatch implements Callable<@Nullable Object> {
         var output = new BatchOutput(reducer, host);
         long startNanos = System.nanoTime();
         for (int i = 0; i < elements.size() && (i == 0 || !mustStop(output, startNanos, host)); i++) {
+            if (i > 0) {
+                host.endElement();
+            }
             Object result;
             try {
                 result = mapper.apply(elements.get(i));

@@ -49,6 +49,9 @@ public final class PerProcessValueCache implements ReadHooks {
         default boolean isDeleted(String input) {
             return false;
         }
+
+        /** Called when a factory has returned its value. */
+        default void onCreated() throws InterruptedException {}
     }
 
     /** One value of the process. It stays the same object for as long as anything refers to it. */
@@ -66,7 +69,12 @@ public final class PerProcessValueCache implements ReadHooks {
 
         @Override
         public @Nullable Object call() throws Exception {
-            return isFactory ? ((Callable<?>) Objects.requireNonNull(read())).call() : broadcastValue();
+            if (!isFactory) {
+                return broadcastValue();
+            }
+            Object value = ((Callable<?>) Objects.requireNonNull(read())).call();
+            reader.onCreated();
+            return value;
         }
 
         @SuppressWarnings("ReferenceEquality")

@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.peer.PeerName;
@@ -194,7 +195,8 @@ final class ContestantRun {
     }
 
     private void recordCpuTime(TaskRow row, WorkloadRun workload) {
-        MeasuredQuantity quantity = row == TaskRow.MAP || row == TaskRow.MAP_LOOP
+        MeasuredQuantity quantity = Set.of(TaskRow.MAP, TaskRow.MAP_LOOP, TaskRow.THUMBNAILS, TaskRow.FOLDER)
+                        .contains(row)
                 ? MeasuredQuantity.PROCESSOR_PER_ELEMENT
                 : MeasuredQuantity.PROCESSOR_PER_TASK;
         results.add(row.text(), name, Map.of(quantity, workload.cpuMicrosPerTask()));

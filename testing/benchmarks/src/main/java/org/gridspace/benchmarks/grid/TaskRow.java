@@ -10,7 +10,11 @@ import static org.gridspace.benchmarks.order.MeasuredQuantity.SECONDS;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.STEADINESS;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.TASKS;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.TIMES_FIXED_BATCHES;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.TIMES_PARALLEL;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.TIMES_SMALL_FOLDER;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
@@ -62,6 +66,22 @@ public enum TaskRow {
     RESULTS("results", "100 tasks that each return 8 MB", 100, SECONDS),
     /** Captures a large value in every task. */
     CAPTURED("captured", "200 tasks that capture the same 20 MB", 200, SECONDS),
+    /** Turns files into files. */
+    THUMBNAILS("thumbnails", "thumbnails of 1,000 pictures, compared with a thread pool", 1_000, OF_THREAD_POOL),
+    /** Reads many small files. */
+    FOLDER(
+            "folder",
+            "a folder of 100,000 small files, compared with one of 10,000",
+            100_000,
+            TIMES_SMALL_FOLDER,
+            SECONDS),
+    /** Runs trivial commands on this machine, if GNU parallel is installed. */
+    EACH(
+            "each",
+            "10,000 trivial commands with gridspace each, compared with GNU parallel",
+            10_000,
+            TIMES_PARALLEL,
+            SECONDS),
     /** Runs a long stream of trivial tasks on a new grid. */
     STREAM("stream", "10 million tasks by submitAll: rate over time and peak memory", 10_000_000, STEADINESS),
     /** Runs short tasks on a secured grid whose space is far away. */
@@ -128,7 +148,9 @@ public enum TaskRow {
         return switch (this) {
             case START -> system != PeerName.LOCAL; // the column of Gridspace shows Grid.local
             case NEW_PROGRAM -> system != PeerName.LOCAL && system != PeerName.THREADS;
-            case MAP, MAP_LOOP, STRAGGLER -> system == PeerName.GRIDSPACE || system == PeerName.LOCAL;
+            case EACH -> system == PeerName.GRIDSPACE && Files.isExecutable(Path.of("/usr/bin/parallel"));
+            case MAP, MAP_LOOP, STRAGGLER, THUMBNAILS, FOLDER ->
+                system == PeerName.GRIDSPACE || system == PeerName.LOCAL;
             case STREAM, DELAY -> system == PeerName.GRIDSPACE;
             case FIRST_TASKS, TRIVIAL, ROUND_TRIP, ONE_MILLI, TEN_MILLIS, CHAIN, BROADCAST, RESULTS, CAPTURED -> true;
         };
@@ -148,7 +170,8 @@ public enum TaskRow {
                         PerformanceTarget.times(metric, 3, PeerName.IGNITE),
                         PerformanceTarget.times(metric, 5, PeerName.HAZELCAST));
             case ROUND_TRIP -> List.of();
-            case ONE_MILLI, MAP -> List.of(PerformanceTarget.atLeast(metric, 85));
+            case EACH, FOLDER -> List.of(PerformanceTarget.atMost(metric, 1));
+            case ONE_MILLI, MAP, THUMBNAILS -> List.of(PerformanceTarget.atLeast(metric, 85));
             case MAP_LOOP -> List.of(PerformanceTarget.atMost(metric, 1.5));
             case TEN_MILLIS -> List.of(PerformanceTarget.atLeast(metric, 95));
             case CHAIN, BROADCAST, RESULTS, CAPTURED ->

@@ -1,6 +1,7 @@
 package org.gridspace.benchmarks.program;
 
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -10,6 +11,8 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
 import org.gridspace.task.GridCallable;
+import org.gridspace.task.GridFile;
+import org.gridspace.task.GridFunction;
 
 /** Runs the benchmark's tasks as one job on a Gridspace grid. */
 public final class GridspaceSystem implements TaskSystem {
@@ -57,6 +60,13 @@ public final class GridspaceSystem implements TaskSystem {
         Stream<GridCallable<Long>> tasks = LongStream.range(0, count).mapToObj(n -> () -> n * n);
         try (Stream<GridFuture<Long>> done = pool.submitAll(tasks)) {
             done.forEach(future -> results.accept(future.join()));
+        }
+    }
+
+    @Override
+    public <R> void mapFiles(Stream<GridFile> files, GridFunction<GridFile, R> function, Consumer<R> results) {
+        try (Stream<R> all = pool.map(files, function).unordered().stream()) {
+            all.forEach(results);
         }
     }
 

@@ -22,6 +22,9 @@ final class BubblewrapArgs {
     /** Mount point of the job inputs. */
     static final String INPUTS = "/inputs";
 
+    /** Mount point of the temporary folders that are on disk. */
+    static final String DISK = "/disk";
+
     /** Mount point of the sandbox runtime's jars, and the initial working directory. */
     static final String HOME = "/gridspace";
 
@@ -98,6 +101,9 @@ final class BubblewrapArgs {
         command.addAll(scratchSpace(profile));
         command.addAll(GrantedMounts.of(profile));
         command.addAll(network.namespaceOptions());
+        if (profile.runsPrograms()) {
+            command.addAll(forPrograms(profile));
+        }
         Path lib = jdkPathInSandbox(image.jdk()).resolve("lib");
         variable(command, "LD_LIBRARY_PATH", lib + ":" + lib.resolve("server")); // the launcher needs it without /proc
         variable(command, ProcessStarter.LOCALE, ProcessStarter.UNICODE);
@@ -132,6 +138,22 @@ final class BubblewrapArgs {
         command.addAll(List.of("--setenv", name, value));
     }
 
+    /** Shared memory is in scratch space, where it counts. A container that masks parts of its own /proc allows no new one. */
+    private static List<String> forPrograms(SandboxProfile profile) throws IOException {
+        List<String> options = linksOrFolders(List.of("/bin", "/sbin"));
+        if (!SystemTools.areKernelSettingsLocked()) {
+            options.addAll(
+                    List.of("--proc", "/proc", "--remount-ro", "/proc", "--symlink", "/proc/self/fd", "/dev/fd"));
+            List<String> streams = List.of("stdin", "stdout", "stderr");
+            streams.forEach(name ->
+                    options.addAll(List.of("--symlink", "/proc/self/fd/" + streams.indexOf(name), "/dev/" + name)));
+        }
+        options.addAll(List.of("--symlink", scratch(profile).toString(), "/dev/shm"));
+        variable(options, "PATH", "/usr/local/bin:/usr/bin:/bin");
+        variable(options, "USER", "sandbox");
+        return options;
+    }
+
     private static List<String> system() throws IOException {
         List<String> binds = new ArrayList<>();
         for (String place : PUBLIC) {
@@ -139,7 +161,13 @@ final class BubblewrapArgs {
                 bind(binds, Path.of(place));
             }
         }
-        for (String place : LIBRARIES) {
+        binds.addAll(linksOrFolders(LIBRARIES));
+        return binds;
+    }
+
+    private static List<String> linksOrFolders(List<String> places) throws IOException {
+        List<String> binds = new ArrayList<>();
+        for (String place : places) {
             Path path = Path.of(place);
             if (Files.isSymbolicLink(path)) {
                 binds.addAll(List.of("--symlink", Files.readSymbolicLink(path).toString(), place));

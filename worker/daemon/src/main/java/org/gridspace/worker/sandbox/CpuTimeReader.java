@@ -11,22 +11,31 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Reads the CPU time of a process and its descendants from {@code /proc}. The descendants are looked up only once,
- * because a sandbox process starts no further processes after it is ready. Thread-safe.
+ * Reads the CPU time of a process and its descendants from {@code /proc}. Unless tasks may start programs, the descendants
+ * are looked up only once. Thread-safe.
  */
 final class CpuTimeReader {
     private static final String RUNNABLE = ") R";
 
-    private final ProcessHandle outermost;
-    private List<ProcessHandle> processes = List.of(); // guarded by this
+    private static final long LISTING_NANOS = 100_000_000;
 
-    CpuTimeReader(ProcessHandle outermost) {
+    /** Linux reports times in ticks of this length, whatever its timer. */
+    private static final long TICK_NANOS = 10_000_000;
+
+    private final ProcessHandle outermost;
+    private final boolean hasPrograms;
+    private List<ProcessHandle> processes = List.of(); // guarded by this, as is the next field
+    private long listedAtNanos;
+
+    CpuTimeReader(ProcessHandle outermost, boolean hasPrograms) {
+        this.hasPrograms = hasPrograms;
         this.outermost = outermost;
     }
 
     /** Returns the process and its descendants. */
     synchronized List<ProcessHandle> processes() {
-        if (processes.isEmpty()) {
+        if (processes.isEmpty() || hasPrograms && System.nanoTime() - listedAtNanos > LISTING_NANOS) {
+            listedAtNanos = System.nanoTime();
             processes =
                     Stream.concat(Stream.of(outermost), outermost.descendants()).toList();
         }
@@ -54,12 +63,25 @@ final class CpuTimeReader {
         return false;
     }
 
-    /** Returns the total CPU time so far, in nanoseconds. Processes that have exited are not included. */
+    /** Returns the total CPU time so far, in nanoseconds. A program that has exited counts for its parent. */
     long nanos() {
         long sum = 0;
         for (ProcessHandle process : processes()) {
-            sum += process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
+            sum += process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L)
+                    + (hasPrograms ? nanosOfExitedChildren(process) : 0);
         }
         return sum;
+    }
+
+    private static long nanosOfExitedChildren(ProcessHandle process) {
+        try {
+            String line = Files.readString(
+                    Path.of("/proc", String.valueOf(process.pid()), "stat"), StandardCharsets.ISO_8859_1);
+            String[] fields = line.substring(line.lastIndexOf(')') + 2)
+                    .split(" ", -1); // from the third field of proc_pid_stat(5)
+            return (Long.parseLong(fields[13]) + Long.parseLong(fields[14])) * TICK_NANOS;
+        } catch (IOException e) {
+            return 0; // the process has exited
+        }
     }
 }

@@ -97,6 +97,9 @@ final class JvmOptions {
         if (profile.directory() != null && isAtHome) {
             options.add("-D" + SandboxProcessSettings.DIRECTORY + "=" + profile.directory());
         }
+        if (profile.runsPrograms()) {
+            options.add("-D" + SandboxProcessSettings.PROGRAMS + "=true");
+        }
         if (level.isolated()) {
             options.add("-D" + SandboxProcessSettings.ISOLATED + "=true");
         } else if (profile.isUnconfined()) {

@@ -16,6 +16,7 @@ import org.gridspace.policy.SandboxProfile;
 /** Computes the kernel resource limits that {@code prlimit} sets for one sandbox process. Immutable. */
 final class KernelLimits {
     private static final long MEBI = 1 << 20;
+    private static final long UNLIMITED_BYTES = 1L << 46;
     private static final long OPEN_FILES = 4_096;
 
     /** The part of a thread's stack that is assumed to be in use. */
@@ -68,9 +69,11 @@ final class KernelLimits {
                 + profile.limit(Resource.THREADS) * (profile.everythingInside() ? USED_STACK : MEBI);
     }
 
-    /** Returns the maximum memory including scratch space, which only {@code everythingInside} counts as part of it. */
+    /** Returns the maximum memory including programs and scratch space, which only {@code everythingInside} counts as part of it. */
     long memoryWithScratch() {
-        return memory() + (profile.scratch() && !profile.everythingInside() ? profile.limit(Resource.SCRATCH) : 0);
+        return memory()
+                + profile.programMemory()
+                + (profile.scratch() && !profile.everythingInside() ? profile.limit(Resource.SCRATCH) : 0);
     }
 
     /**
@@ -78,7 +81,9 @@ final class KernelLimits {
      * threads, this limit is far above the real usage, so the worker also monitors the usage ({@link ResourceUsageMonitor}).
      */
     private long data() {
-        if (!profile.everythingInside()) {
+        if (profile.runsPrograms()) {
+            return UNLIMITED_BYTES; // Programs inherit it, and many reserve far more than they use.
+        } else if (!profile.everythingInside()) {
             return memory();
         }
         long threads = profile.limit(Resource.THREADS);
@@ -169,7 +174,10 @@ final class KernelLimits {
                 "--as=" + expected.get(ADDRESSES),
                 "--cpu=" + expected.get(CPU) + ":" + atMostHard(CPU, cpuSeconds() + CPU_GRACE_SECONDS)));
         if (countsApart) {
-            limits.add("--nproc=" + atMostHard("Max processes", profile.limit(Resource.THREADS) + JVM_THREADS));
+            limits.add("--nproc="
+                    + atMostHard(
+                            "Max processes",
+                            profile.limit(Resource.THREADS) + JVM_THREADS + profile.limit(Resource.PROCESSES)));
         }
         return limits;
     }

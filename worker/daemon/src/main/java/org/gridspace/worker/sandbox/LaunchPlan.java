@@ -41,6 +41,7 @@ final class LaunchPlan {
     private final SandboxLevel level;
     private final boolean isConfined;
     private final boolean dropsRoot;
+    private final int cores;
     private final @Nullable Path filter;
     private final List<String> namespaces;
     private final @Nullable Path setpriv;
@@ -59,6 +60,7 @@ final class LaunchPlan {
             @Nullable Path filter)
             throws IOException {
         this.filter = filter;
+        this.cores = profile.runsPrograms() ? profile.slots() : 0;
         this.limits = new KernelLimits(profile);
         this.isConfined = !profile.isUnconfined();
         this.directory = JvmOptions.startDirectory(
@@ -113,7 +115,7 @@ final class LaunchPlan {
             }
             command.addAll(List.of("--seccomp", "3"));
         }
-        command.addAll(List.of("--remount-ro", "/", "--"));
+
         return new LaunchPlan(level, profile, network, image, command, filter);
     }
 
@@ -159,9 +161,10 @@ final class LaunchPlan {
      * @param mark the option that identifies the process, see {@link CleanupProcess}
      * @param user the result of {@link #nextUser}, which is used if processes get their own user IDs
      * @param scratch the temporary directory and home directory of the process
+     * @param disk the directory for temporary folders on disk, or null if they are in scratch space
      * @param jobOptions the JVM options that the process's job has been {@linkplain JobJvmOptions granted}
      */
-    List<String> command(String mark, int user, Path scratch, List<String> jobOptions) {
+    List<String> command(String mark, int user, Path scratch, @Nullable Path disk, List<String> jobOptions) {
         List<String> command = new ArrayList<>();
         if (SystemTools.hasShell()) {
             command.addAll(List.of(SystemTools.SHELL, "-c", script(), filter == null ? "sh" : filter.toString()));
@@ -181,16 +184,28 @@ final class LaunchPlan {
             }
         }
         command.addAll(namespaces);
+        if (level.isolated()) {
+            if (disk != null) {
+                command.addAll(List.of("--bind", disk.toString(), BubblewrapArgs.DISK));
+            }
+            command.addAll(List.of("--remount-ro", "/", "--"));
+        }
         prlimit().ifPresent(prlimit -> {
             command.add(prlimit.toString());
             command.addAll(limits.options(
                     KernelLimits.countsApart(dropsRoot, level.isolated(), System.getProperty("os.version"))));
             command.add("--");
         });
+        if (cores > 0 && SystemTools.hasShell()) { // set here, because bubblewrap clears the environment
+            command.addAll(List.of(SystemTools.SHELL, "-c", "OMP_NUM_THREADS=" + cores + " exec \"$@\"", "sh"));
+        }
         command.add(program.toString());
         command.add(mark);
         command.addAll(jvmOptions);
         command.addAll(jobOptions);
+        if (disk != null) {
+            command.add("-D" + SandboxProcessSettings.DISK + "=" + (level.isolated() ? BubblewrapArgs.DISK : disk));
+        }
         command.addAll(JvmOptions.localOptions());
         if (isConfined) {
             command.addAll(JvmOptions.scratchOptions(scratch));

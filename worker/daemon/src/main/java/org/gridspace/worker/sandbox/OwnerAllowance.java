@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import org.gridspace.job.JobNeeds;
 import org.gridspace.policy.OwnerGrant;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
@@ -42,19 +43,34 @@ public final class OwnerAllowance {
         return Math.max(profile.limit(Resource.MEMORY), hasShare ? heap : 0);
     }
 
-    /** Returns the number of slots that a task occupies if its job asks for a heap of the given size, or for none with 0. */
-    public int slotsFor(long wantedHeap) {
+    /** Returns the number of slots that a task occupies if its job has the given needs. */
+    public int slotsFor(JobNeeds needs) {
+        long forPrograms = 0;
+        if (needs.programBytes() > 0) {
+            long share = Math.max(1, Math.min(memory, MachineMemory.threeQuarters()) / slots);
+            forPrograms = (needs.programBytes() - 1) / Math.min(profile.limit(Resource.PROGRAM_MEMORY), share) + 1;
+        }
+        return (int) Math.min(slots, Math.max(Math.max(needs.slots(), forPrograms), slotsForHeap(needs.memoryBytes())));
+    }
+
+    /** Returns the memory that the programs of one task can get, in bytes, or 0 if tasks may start none. */
+    public long maxProgramMemory() {
+        return profile.withSlots(slots).programMemory();
+    }
+
+    private int slotsForHeap(long wantedHeap) {
         long heap = Math.max(heapOf(1), Math.min(wantedHeap, maxHeap()));
         long bytes = heap + JvmOptions.youngBytes(heap) + overhead - MEBI;
         return heap <= plainHeap ? 1 : (int) Math.min(slots, (bytes - 1) / (memory / slots) + 1);
     }
 
     /** Returns the profile of such a task. As in any JVM, direct buffers may be as large as a shared heap. */
-    public SandboxProfile profileFor(long wantedHeap) {
-        long heap = Math.max(heapOf(slotsFor(wantedHeap)), Math.min(wantedHeap, maxHeap()));
+    public SandboxProfile profileFor(JobNeeds needs) {
+        long heap = Math.max(heapOf(slotsForHeap(needs.memoryBytes())), Math.min(needs.memoryBytes(), maxHeap()));
+        SandboxProfile wide = profile.runsPrograms() ? profile.withSlots(slotsFor(needs)) : profile;
         return hasShare
-                ? profile.with(Resource.MEMORY, heap)
+                ? wide.with(Resource.MEMORY, heap)
                         .with(Resource.DIRECT_MEMORY, Math.max(heap, profile.limit(Resource.DIRECT_MEMORY)))
-                : profile;
+                : wide;
     }
 }

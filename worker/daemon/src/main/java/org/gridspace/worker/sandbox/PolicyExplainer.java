@@ -75,7 +75,9 @@ final class PolicyExplainer {
         }
         group = "Limits";
         for (Resource resource : Resource.values()) {
-            if (resource != Resource.SCRATCH) {
+            if (resource != Resource.SCRATCH
+                    && (resource != Resource.PROGRAM_MEMORY || profile.runsPrograms())
+                    && (resource != Resource.DISK || profile.hasDisk())) {
                 limit(resource);
             }
         }
@@ -117,7 +119,10 @@ final class PolicyExplainer {
         boolean withItself = profile.everythingInside() && (isolated ? !any : guard != SecurityMode.NONE);
         addLine(
                 OTHER_NETWORK,
-                withItself ? WITH_ITSELF : "",
+                profile.runsPrograms()
+                        ? "Unix sockets reach services in granted folders"
+                                + (any ? ", and abstract sockets of this machine" : "")
+                        : withItself ? WITH_ITSELF : "",
                 any ? enforcers(system(FILTER), outboundManager()) : noNetwork());
         String names = profile.hosts().stream()
                 .filter(host -> !host.isAddress())
@@ -142,7 +147,14 @@ final class PolicyExplainer {
     }
 
     private void machine() {
-        addLine(PROGRAMS, "", enforcers(system(FILTER), outboundManager()));
+        if (profile.runsPrograms()) {
+            String reach = isolated
+                    ? "any that tasks can read or write, inside the sandbox"
+                    : "any, and they run without a sandbox";
+            lines.add(new Line(group, PROGRAMS, Access.ALLOWED, reach, List.of()));
+        } else {
+            addLine(PROGRAMS, "", enforcers(system(FILTER), outboundManager()));
+        }
         if (profile.everythingInside()) {
             inside(NATIVE);
         } else {
@@ -151,7 +163,10 @@ final class PolicyExplainer {
         List<Enforcer> empty =
                 enforcers(system("cleared"), new Enforcer(Layer.WORKER, "does not pass them on"), manager());
         lines.add(new Line(group, ENVIRONMENT, Access.REFUSED, "none of the worker's", empty));
-        addLine(PROCESSES, "", enforcers(system("a PID namespace, " + FILTER), manager()));
+        addLine(
+                PROCESSES,
+                profile.runsPrograms() ? "those that it has started" : "",
+                enforcers(system("a PID namespace, " + FILTER), manager()));
         addLine(
                 KERNEL,
                 "",
@@ -222,7 +237,10 @@ final class PolicyExplainer {
             case METASPACE -> enforcers(runtime("MaxMetaspaceSize"), resourceLimit("RLIMIT_DATA"));
             case NATIVE_MEMORY -> enforcers(resourceLimit("RLIMIT_DATA"));
             case THREADS -> enforcers(processCount(), manager());
-            case PROCESSES -> enforcers(system(FILTER), outboundManager());
+            case PROCESSES ->
+                profile.runsPrograms() ? enforcers(processCount()) : enforcers(system(FILTER), outboundManager());
+            case PROGRAM_MEMORY, DISK -> enforcers(Os.isLinux() ? worker("samples and kills") : null);
+            case RESULT_FILES -> enforcers(worker("counts and kills"));
             case WALL_TIME -> enforcers(worker("monitors and kills"));
             case CPU_TIME -> enforcers(worker("monitors and kills"), resourceLimit("RLIMIT_CPU"));
             case SCRATCH -> enforcers(system("tmpfs of that size"));

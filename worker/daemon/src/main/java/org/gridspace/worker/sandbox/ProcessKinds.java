@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.disk.Os;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.worker.sandbox.SandboxLevelDetector.DetectedLevel;
@@ -45,7 +48,7 @@ final class ProcessKinds {
         this.allowance = allowance;
         this.resources = resources;
         this.image = image;
-        SandboxProfile owners = allowance.profileFor(0);
+        SandboxProfile owners = allowance.profileFor(JobNeeds.NONE);
         Path folder = resources.folder().path();
         ofSpares = expectsOwner ? owners : plain;
         network = TaskNetwork.of(plain, folder);
@@ -81,7 +84,11 @@ final class ProcessKinds {
         if (unused != null) {
             unused.close();
         }
-        detected = new DetectedLevel(ofAll.plan(), ofAll.missing(), (expectsOwner ? ofOwner : ofAll).probed());
+        List<String> missing = Stream.concat(
+                        ofAll.missing().stream(), ofOwner.missing().stream().filter(line -> line.contains("/proc")))
+                .distinct()
+                .toList();
+        detected = new DetectedLevel(ofAll.plan(), missing, (expectsOwner ? ofOwner : ofAll).probed());
     }
 
     private SandboxLevelDetector detector(SandboxProfile profile, TaskNetwork its) {

@@ -60,6 +60,23 @@ final class ProcessMemory {
         return kib << 10;
     }
 
+    /** Returns the memory that no file holds. A page that processes share counts in part. */
+    long proportionalBytes() throws IOException {
+        try {
+            List<String> sums = lines(process.resolve("smaps_rollup"));
+            OptionalLong anonymous = number(sums, "Pss_Anon:");
+            if (anonymous.isPresent()) {
+                return (anonymous.getAsLong()
+                                + number(sums, "Pss_Shmem:").orElse(0)
+                                + number(sums, "SwapPss:").orElse(0))
+                        << 10;
+            }
+        } catch (AccessDeniedException | NoSuchFileException e) {
+            return privateBytes();
+        }
+        return privateBytes();
+    }
+
     /** Returns the highest peak of resident memory among the processes, or -1 if there is none to read. */
     static long peakBytes(List<ProcessHandle> processes) {
         long kib = -1;

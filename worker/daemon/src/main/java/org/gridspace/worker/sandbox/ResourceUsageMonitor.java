@@ -45,6 +45,7 @@ final class ResourceUsageMonitor {
     private final boolean isInspectable;
     private final Watchdog watchdog;
     private final ExitState exitState;
+    private final @Nullable StartedPrograms programs;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private long nextLookNanos = System.nanoTime() + PAUSE_NANOS; // confined to the watchdog thread
     private @Nullable ProcessHandle java; // confined to the measuring thread, as are all below
@@ -62,16 +63,23 @@ final class ResourceUsageMonitor {
      *
      * @param isIsolated whether the process runs under bubblewrap
      * @param scratch the scratch directory as the process sees it, or null if it has none
+     * @param disk its directory on disk as the worker sees it, or null if it has none
      */
-    record Layout(boolean isIsolated, @Nullable Path scratch) {}
+    record Layout(
+            boolean isIsolated,
+            @Nullable Path scratch,
+            @Nullable Path disk) {}
 
     ResourceUsageMonitor(
             ProcessHandle outermost,
             CpuTimeReader cpuTime,
             SandboxProcessContext context,
             Layout layout,
-            ExitState exitState) {
+            ExitState exitState,
+            @Nullable StartedPrograms programs) {
         this.outermost = outermost;
+        this.programs = programs;
+        this.java = programs == null ? null : programs.java();
         this.cpuTime = cpuTime;
         this.profile = context.profile();
         this.layout = layout;
@@ -99,6 +107,7 @@ final class ResourceUsageMonitor {
     private void measure() {
         try {
             checkMemory();
+            checkPrograms();
             checkScratchIfDue();
             failures = 0;
         } catch (IOException | RuntimeException e) { // a process must not run on without being measured
@@ -129,6 +138,20 @@ final class ResourceUsageMonitor {
         }
     }
 
+    private void checkPrograms() {
+        long bytes = 0;
+        for (ProcessHandle each : programs == null ? List.<ProcessHandle>of() : programs.all()) {
+            bytes += readOrZero(new ProcessMemory(folderOf(each))::proportionalBytes);
+        }
+        if (bytes > profile.programMemory()) {
+            exitState.kill(ExitReason.measured(
+                    Resource.PROGRAM_MEMORY,
+                    "its programs used " + (bytes >> 20) + " MiB of memory; the policy allows "
+                            + Resource.PROGRAM_MEMORY.format(profile.programMemory())
+                            + ", and the job option programMemory asks for more"));
+        }
+    }
+
     private static String including(long bytes, String what) {
         return bytes >> 20 == 0 ? "" : ", including " + (bytes >> 20) + " MiB of " + what;
     }
@@ -138,7 +161,8 @@ final class ResourceUsageMonitor {
         if (nextEstimateNanos - start > 0) {
             return;
         }
-        if (layout.isIsolated()) { // there is no other process, and no shared memory outside scratch space
+        if (layout.isIsolated()) { // programs have a limit of their own, and there is no shared memory outside scratch
+            // space
             kernelBytes = kernelBytesOf(memory, profile.hosts().isEmpty());
         } else {
             estimateWithoutIsolation(memory);
@@ -155,7 +179,7 @@ final class ResourceUsageMonitor {
     private void estimateWithoutIsolation(ProcessMemory memory) {
         otherBytes = readOrZero(memory::sharedBytes);
         kernelBytes = readOrZero(() -> kernelBytesOf(memory, false));
-        for (ProcessHandle each : outermost.descendants().toList()) {
+        for (ProcessHandle each : programs == null ? outermost.descendants().toList() : List.<ProcessHandle>of()) {
             var child = new ProcessMemory(folderOf(each));
             otherBytes += readOrZero(child::privateBytes) + readOrZero(child::sharedBytes);
         }
@@ -223,9 +247,27 @@ final class ResourceUsageMonitor {
             checkScratchSize(usage.bytes());
         }
         countedAtNanos = nanos;
+        checkDisk(maxFiles);
         if (fileCount > maxFiles) {
             exitState.kill(ExitReason.measured(
                     Resource.FILES, "its job has " + fileCount + " files; the policy allows " + maxFiles));
+        }
+    }
+
+    private void checkDisk(long maxFiles) throws IOException {
+        Path disk = layout.disk();
+        if (disk == null) {
+            return;
+        }
+        long start = System.nanoTime();
+        ScratchUsage usage = ScratchUsage.of(disk, maxFiles);
+        nextCountNanos += 10 * (System.nanoTime() - start);
+        if (usage.bytes() > profile.limit(Resource.DISK) || usage.files() > maxFiles) {
+            exitState.kill(ExitReason.measured(
+                    usage.files() > maxFiles ? Resource.FILES : Resource.DISK,
+                    "its temporary folders have " + usage.files() + " files of " + (usage.bytes() >> 20)
+                            + " MiB; the policy allows " + maxFiles + " of "
+                            + Resource.DISK.format(profile.limit(Resource.DISK))));
         }
     }
 

@@ -4,15 +4,21 @@ import java.io.ByteArrayOutputStream;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.Frame;
 import org.gridspace.child.protocol.SandboxProcessSettings;
+import org.gridspace.policy.Resource;
 import org.jspecify.annotations.Nullable;
 
-/** Receives the parts of one task's result at a time, and enforces the limit on its size. Confined to one thread. */
+/** Receives the parts of one task's result at a time, and enforces the limits on its size and its files. Confined to one thread. */
 final class ResultParts {
     private final int maxBytes;
+    private final long maxFileBytes;
+    private final ExitState exitState;
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream(0);
     private int bytes;
+    private long fileBytes;
 
-    ResultParts(int maxBytes) {
+    ResultParts(int maxBytes, long maxFileBytes, ExitState exitState) {
+        this.maxFileBytes = maxFileBytes;
+        this.exitState = exitState;
         this.maxBytes = maxBytes;
     }
 
@@ -20,6 +26,22 @@ final class ResultParts {
     void reset() {
         kept.reset();
         bytes = 0;
+        fileBytes = 0;
+    }
+
+    /** Passes a part of a file to the task's handler. */
+    void addToFile(Frame frame, TaskRequestHandler handler) throws BadFrameException, SandboxProcessDiedException {
+        long number = frame.longNumber();
+        frame.requireAtMost(SandboxProcessSettings.RESULT_PART_BYTES);
+        byte[] part = frame.rest();
+        fileBytes += part.length;
+        if (fileBytes > maxFileBytes) {
+            exitState.kill(ExitReason.measured(
+                    Resource.RESULT_FILES,
+                    "its task returned more than " + Resource.RESULT_FILES.format(maxFileBytes) + " of files"));
+            throw exitState.awaitDeath();
+        }
+        handler.onFilePart(number, part);
     }
 
     /** Passes a part to the task's handler, or keeps it if there is none. */

@@ -23,6 +23,7 @@ import org.gridspace.child.image.Jdk;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.disk.Os;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.jspecify.annotations.Nullable;
@@ -361,11 +362,11 @@ public final class Sandbox implements AutoCloseable {
     /**
      * Like {@link #borrow(Duration, List)}, for tasks that are proven to come from the worker's owner.
      *
-     * @param wantedHeap the heap that the job asks for, in bytes, or 0
+     * @param needs what the job asks for
      */
-    public @Nullable SandboxProcess borrowForOwner(Duration timeout, List<String> requested, long wantedHeap)
+    public @Nullable SandboxProcess borrowForOwner(Duration timeout, List<String> requested, JobNeeds needs)
             throws IOException, InterruptedException {
-        return borrow(timeout, requested, kinds.allowance().profileFor(wantedHeap));
+        return borrow(timeout, requested, kinds.allowance().profileFor(needs));
     }
 
     /** Returns the memory that the tasks of the worker's owner get. */

@@ -175,6 +175,11 @@ final class SandboxDirectory implements AutoCloseable {
         return path.resolve(SCRATCH_PREFIX + process);
     }
 
+    /** Returns the directory for the temporary folders that a process has on disk. */
+    Path disk(long process) {
+        return path.resolve(SCRATCH_PREFIX + process + "-disk");
+    }
+
     /** Creates the remembered files again if any is missing or has another size. */
     synchronized void restore() throws IOException {
         if (imageRestorer == null) {

@@ -185,7 +185,7 @@ final class SandboxLevelDetector {
                     profile,
                     network,
                     image,
-                    SystemCallFilter.write(folder, network.reach()),
+                    SystemCallFilter.write(folder, network.reach(), profile.runsPrograms()),
                     resources.inputs());
         }
         if (profile.scratch() && !profile.everythingInside()) {
@@ -216,6 +216,9 @@ final class SandboxLevelDetector {
         if (!reached.isolated() && SystemTools.setpriv().isEmpty()) {
             lines.add(
                     SystemTools.withoutSetpriv() + ": sandbox processes could gain privileges through setuid programs");
+        }
+        if (reached.isolated() && profile.runsPrograms() && SystemTools.areKernelSettingsLocked()) {
+            lines.add("this container allows no private /proc: programs cannot use /proc, /dev/fd or /dev/stderr");
         }
         if (SystemTools.find("setsid").isEmpty()) {
             lines.add("setsid is not installed (" + OsPackage.UTIL_LINUX.command()

@@ -62,6 +62,9 @@ final class SandboxProber {
                 if (profile.everythingInside()) {
                     reached.removeAll(SandboxProcessSettings.TEMPORARY); // private to the sandbox
                 }
+                if (profile.runsPrograms()) {
+                    reached.removeAll(SandboxProcessSettings.OF_PROGRAMS);
+                }
                 if (!reached.isEmpty()) {
                     return Optional.of("bubblewrap does not isolate sandbox processes on this machine: "
                             + String.join(", ", reached));

@@ -16,6 +16,7 @@ import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
 import org.gridspace.child.protocol.JvmCrashException;
 import org.gridspace.child.protocol.SandboxProcessSettings;
+import org.gridspace.policy.Resource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,7 @@ public final class SandboxProcess implements TaskRunner {
     private final ResultParts parts;
     private Duration loaded = Duration.ZERO; // load time, charged to the first task
     private volatile @Nullable ResourceUsageMonitor usageMonitor; // set on load if usage is measured from outside
+    private @Nullable StartedPrograms programs; // set on load if tasks may start any
     private volatile @Nullable Runnable whenClosed;
     private volatile Consumer<TaskReply.Threw> onException = threw -> {};
     private volatile BooleanSupplier seesInputs = () -> true;
@@ -60,10 +62,11 @@ public final class SandboxProcess implements TaskRunner {
         this.context = context;
         this.in = new FrameInput(process.getInputStream());
         this.out = new FrameOutput(process.getOutputStream());
-        this.cpuTime = new CpuTimeReader(process.toHandle());
+        this.cpuTime = new CpuTimeReader(process.toHandle(), context.profile().runsPrograms());
         this.heartbeat = new ProcessLivenessTracker(new FrameOutput(process.getOutputStream()));
         this.exitState = new ExitState(process, context, heartbeat);
-        this.parts = new ResultParts(context.settings().resultBytes());
+        this.parts = new ResultParts(
+                context.settings().resultBytes(), context.profile().limit(Resource.RESULT_FILES), exitState);
         this.stacks = new StackRequests(new ReplyPipe(process.getOutputStream(), exitState), context.watchdog());
         this.cpuBudget = new CpuBudget(cpuTime, context.profile().cpuTime().toNanos());
     }
@@ -210,9 +213,11 @@ public final class SandboxProcess implements TaskRunner {
         if (jar.length > SandboxProcessSettings.MAX_JAR) {
             throw new IllegalArgumentException("the jar is too large: " + jar.length + " bytes");
         }
+        programs = context.profile().runsPrograms() ? new StartedPrograms(process.toHandle()) : null;
         ResourceUsageMonitor.Layout measured = context.measured();
         if (measured != null) {
-            usageMonitor = new ResourceUsageMonitor(process.toHandle(), cpuTime, context, measured, exitState);
+            usageMonitor =
+                    new ResourceUsageMonitor(process.toHandle(), cpuTime, context, measured, exitState, programs);
         }
         SandboxCall loading = SandboxCall.task(context.profile(), Duration.ZERO);
         FrameOutput request = out.begin(FrameType.LOAD).text(sha256).number(program.size());
@@ -383,7 +388,10 @@ public final class SandboxProcess implements TaskRunner {
             });
             if (reply.type() == FrameType.LIMIT) {
                 throw limit(reply);
-            } else if (context.profile().isUnconfined() && !hasStarted) {
+            } else if (programs != null) {
+                programs.killLeftovers();
+            }
+            if ((programs != null || context.profile().isUnconfined()) && !hasStarted) {
                 exitState.tail().awaitEndOfOutput();
             }
             return reply(reply);
@@ -462,6 +470,11 @@ public final class SandboxProcess implements TaskRunner {
                 port.onRequest(frame.rest());
             } else if (port != null && frame.type() == FrameType.SUBMIT) {
                 port.onSubtask(frame.longNumber(), frame.rest());
+            } else if (port != null && frame.type() == FrameType.FILE) {
+                parts.addToFile(frame, port);
+            } else if (programs != null && frame.type() == FrameType.KEEP_PROGRAMS) {
+                programs.keep();
+                new ReplyPipe(process.getOutputStream(), exitState).write(frame.longNumber(), new byte[0], 0);
             } else if (frame.type() == FrameType.PONG) {
                 heartbeat.pong(frame);
             } else if (frame.type() == FrameType.PART) {

@@ -33,6 +33,9 @@ record SandboxProcessContext(
         if (profile.everythingInside()) {
             permits.add(files(BubblewrapArgs.scratch(profile), "read,write,delete"));
         }
+        if (profile.runsPrograms()) { // Java asks for this before it starts a program that it has to find on the PATH.
+            permits.add(new PermissionSpec(FilePermission.class.getName(), "<<ALL FILES>>", "execute"));
+        }
         SandboxProcessSettings settings = new SandboxProcessSettings(
                 Math.toIntExact(profile.limit(Resource.RESULT)),
                 profile.limit(Resource.OUTPUT),
@@ -55,10 +58,11 @@ record SandboxProcessContext(
      * Returns a copy for a process at the given sandbox level.
      *
      * @param scratch the scratch directory as the process sees it
+     * @param disk its directory on disk as the worker sees it, if it has one
      */
-    SandboxProcessContext at(SandboxLevel level, Path scratch) {
+    SandboxProcessContext at(SandboxLevel level, Path scratch, @Nullable Path disk) {
         SecurityMode guard = level.guard(profile);
-        var layout = new ResourceUsageMonitor.Layout(level.isolated(), profile.scratch() ? scratch : null);
+        var layout = new ResourceUsageMonitor.Layout(level.isolated(), profile.scratch() ? scratch : null, disk);
         return new SandboxProcessContext(
                 profile,
                 settings.withGuard(guard),

@@ -86,13 +86,19 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         long number = cleanupProcess.nextChild();
         int user = plan.nextUser();
         Path scratch = scratch(number, user);
+        Path disk =
+                context.profile().hasDisk() ? createFor(user, resources.folder().disk(number)) : null;
         Process process = resources
                 .starter()
                 .start(
                         plan.directory(),
-                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, options)),
+                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, disk, options)),
                         context.profile().isUnconfined());
-        SandboxProcessContext own = context.at(plan.level(), scratch);
+        SandboxProcessContext own = context.at(plan.level(), scratch, disk);
+        if (disk != null) {
+            process.onExit().thenAccept(ended -> delete(disk));
+            own = own.granting(plan.level().isolated() ? Path.of(BubblewrapArgs.DISK) : disk, "read,write,delete");
+        }
         if (isOutside(scratch)) {
             process.onExit().thenAccept(ended -> delete(scratch));
             own = own.granting(scratch, "read,write,delete");
@@ -127,7 +133,10 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         if (plan.level().isolated() || !context.profile().scratch()) {
             return BubblewrapArgs.scratch(context.profile());
         }
-        Path scratch = resources.folder().scratch(number);
+        return createFor(user, resources.folder().scratch(number));
+    }
+
+    private Path createFor(int user, Path scratch) throws IOException {
         Files.createDirectory(scratch, Os.mode(scratch, "rwx------"));
         if (plan.switchesUser()) {
             try {

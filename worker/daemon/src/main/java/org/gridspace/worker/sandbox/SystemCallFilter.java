@@ -23,6 +23,7 @@ import org.gridspace.worker.sandbox.TaskNetwork.Reach;
  *   <li>If hosts are granted, TCP sockets over IPv4 and IPv6 may be created and connected, but may not bind or listen.
  *       UDP, raw sockets, other stream protocols (SCTP, MPTCP) and other families are denied.
  *   <li>In a private network of the sandbox process, TCP and UDP are unrestricted.
+ *   <li>If programs are granted, so are processes, signals, shared memory and Unix sockets.
  * </ul>
  *
  * <p>The system call numbers are from the kernel's {@code asm/unistd.h}. From 424 on, they are the same on all
@@ -49,6 +50,7 @@ final class SystemCallFilter {
     private static final int NOT_THERE = 0x00050026; // ENOSYS: the C library falls back to clone
 
     private static final int X32 = 0x40000000;
+    private static final int PIDFD_OPEN = 434;
     private static final int CLONE3 = 435;
     private static final int UNIX_FAMILY = 1;
     private static final int IPV4_FAMILY = 2;
@@ -82,9 +84,18 @@ final class SystemCallFilter {
      * @param pairing the system call number of socketpair
      * @param memory the system calls that can allocate memory outside the data limit
      * @param serving the system calls that are denied if hosts are granted: bind, listen, accept, accept4
+     * @param ofPrograms the system calls that are allowed if programs are granted: kill, memfd_create, execveat, mbind,
+     *     set_mempolicy; on x86 also fork and vfork
      * @param refused the system calls that are denied
      */
-    record Processor(int audit, int cloning, int pairing, MemoryCalls memory, String serving, String refused) {}
+    record Processor(
+            int audit,
+            int cloning,
+            int pairing,
+            MemoryCalls memory,
+            String serving,
+            String ofPrograms,
+            String refused) {}
 
     /** The numbers of the system calls of these names. */
     record MemoryCalls(int mmap, int fcntl, int setsockopt) {}
@@ -99,12 +110,20 @@ final class SystemCallFilter {
      */
     static final Map<String, Processor> PROCESSORS = Map.of(
             "amd64",
-            new Processor(0xc000003e, 56, 53, new MemoryCalls(9, 72, 54), "49 50 43 288", """
+            new Processor(
+                    0xc000003e, 56, 53, new MemoryCalls(9, 72, 54), "49 50 43 288", "62 319 322 237 238 57 58", """
                 41 62 101 103 135 155 161 163 165 166 167 168 169 170 171 175 176 179 248 249 250 272 279 278 298
                 300 303 304 308 310 311 312 313 319 246 320 321 322 323 237 238 29 68 64 240 294 254 253 57 58 134 154 172 173
                 """),
             "aarch64",
-            new Processor(0xc00000b7, 220, 199, new MemoryCalls(222, 25, 208), "200 201 202 242", """
+            new Processor(
+                    0xc00000b7,
+                    220,
+                    199,
+                    new MemoryCalls(222, 25, 208),
+                    "200 201 202 242",
+                    "129 279 281 235 237",
+                    """
                 198 129 117 116 92 41 51 89 40 39 224 225 142 161 162 105 106 60 217 218 219 97 239 75 241 262
                 264 265 268 270 271 272 273 279 104 294 280 281 282 235 237 194 186 190 180 26 27
                 """));
@@ -115,7 +134,7 @@ final class SystemCallFilter {
      * Writes the filter for this CPU architecture to a file in the given directory. {@code reach} determines which
      * sockets are allowed.
      */
-    static Path write(Path folder, Reach reach) throws IOException {
+    static Path write(Path folder, Reach reach, boolean allowsPrograms) throws IOException {
         String name = System.getProperty("os.arch");
         Processor processor = PROCESSORS.get(name);
         if (processor == null) {
@@ -124,10 +143,14 @@ final class SystemCallFilter {
         Path file = folder.resolve("system-calls.bpf");
         return Files.exists(file)
                 ? file
-                : Files.write(file, program(processor, reach)); // a starting process may be reading it
+                : Files.write(file, program(processor, reach, allowsPrograms)); // a starting process may be reading it
     }
 
     static byte[] program(Processor processor, Reach reach) {
+        return program(processor, reach, false);
+    }
+
+    static byte[] program(Processor processor, Reach reach, boolean allowsPrograms) {
         ByteBuffer program = ByteBuffer.allocate(8 * 256).order(ByteOrder.LITTLE_ENDIAN);
         put(program, LOAD, 0, 0, PROCESSOR_AT);
         put(program, EQUAL, 1, 0, processor.audit());
@@ -136,6 +159,9 @@ final class SystemCallFilter {
         put(program, AT_LEAST, 0, 1, X32);
         put(program, RETURN, 0, 0, NOT_PERMITTED);
         String[] refused = processor.refused().strip().split("\\s+", -1);
+        if (allowsPrograms) {
+            allowPrograms(program, processor, Integer.parseInt(refused[0]));
+        }
         if (reach == Reach.HOSTS) {
             allowSockets(program, Integer.parseInt(refused[0]), STREAM, TCP);
             refused[0] = processor.serving();
@@ -167,6 +193,25 @@ final class SystemCallFilter {
         byte[] bytes = new byte[program.position()];
         program.flip().get(bytes);
         return bytes;
+    }
+
+    /** Emits instructions that allow what programs need. Other system calls continue after these instructions. */
+    private static void allowPrograms(ByteBuffer program, Processor processor, int socket) {
+        for (String number : processor.ofPrograms().split(" ", -1)) {
+            refuse(program, Integer.parseInt(number), ALLOW);
+        }
+        refuse(program, processor.memory().mmap(), ALLOW);
+        refuse(program, processor.pairing(), ALLOW);
+        refuse(program, PIDFD_OPEN, ALLOW);
+        put(program, EQUAL, 0, 4, processor.cloning());
+        put(program, LOAD, 0, 0, FIRST_ARGUMENT_AT);
+        put(program, ANY_BIT, 0, 1, CLONE_NEW);
+        put(program, RETURN, 0, 0, NOT_PERMITTED);
+        put(program, RETURN, 0, 0, ALLOW);
+        put(program, EQUAL, 0, 4, socket);
+        put(program, LOAD, 0, 0, FIRST_ARGUMENT_AT);
+        refuse(program, UNIX_FAMILY, ALLOW);
+        put(program, LOAD, 0, 0, NUMBER_AT);
     }
 
     /** Emits instructions that decide on four system calls. Other system calls continue after these instructions. */

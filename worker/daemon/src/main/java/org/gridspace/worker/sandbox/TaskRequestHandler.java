@@ -69,6 +69,16 @@ public interface TaskRequestHandler {
     void onResultPart(byte[] part);
 
     /**
+     * Receives the next bytes of a file, or with none its end, which is answered with the name of the blob. Called on the same
+     * thread as {@link #onRequest}.
+     *
+     * @param number the number of the request
+     */
+    default void onFilePart(long number, byte[] part) throws BadFrameException {
+        throw new BadFrameException("this task cannot return files");
+    }
+
+    /**
      * Receives output of the task. Called on the same thread as {@link #onRequest}.
      *
      * @param text UTF-8 text, which may be split at any byte

@@ -23,6 +23,7 @@ import org.gridspace.task.Subtask;
 import org.gridspace.task.Subtasks;
 import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.task.TaskProgress;
+import org.gridspace.task.file.TaskFiles;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.vocabulary.MatchKind;
@@ -33,7 +34,7 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code JobSpace} of one task, implemented over the pipe to the worker. Thread-safe. */
-final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValueCache.Owner {
+final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValueCache.Owner, TaskFiles.Owner {
     private static final int MAX_NOTE = 1_000;
     private static final int MAX_NAME = 200;
     private static final String CHECKPOINT = "checkpoint";
@@ -53,6 +54,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
     private final UUID job;
     private final int task;
     private final ConcurrentHashMap<String, PipeLock> locks = new ConcurrentHashMap<>();
+    private @Nullable TaskFiles files; // guarded by this
 
     /** Keeps the shared objects that subtasks have captured alive until those subtasks have finished. */
     private final Set<ReferencedSharedObjects> captured = ConcurrentHashMap.newKeySet();
@@ -143,6 +145,14 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
             return Path.of(found.path());
         }
         throw SpaceRequester.unexpected(reply);
+    }
+
+    @Override
+    public synchronized TaskFiles files() {
+        if (files == null) {
+            files = PipeFiles.of(link().requester());
+        }
+        return files;
     }
 
     @Override

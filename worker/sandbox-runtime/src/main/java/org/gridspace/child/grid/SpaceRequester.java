@@ -60,6 +60,22 @@ final class SpaceRequester {
         }
     }
 
+    /** Sends the next bytes of a file. */
+    void sendFile(long number, byte[] bytes, int length) {
+        if (!sendUninterruptibly(() -> port.sendFile(number, bytes, length))) {
+            throw taskEnded(Happened.NO);
+        }
+    }
+
+    /** Ends a file, and returns the name of its blob. */
+    String endFile(long number) {
+        Reply reply = call(number, () -> port.sendFile(number, new byte[0], 0));
+        if (reply instanceof Reply.InputIs stored) {
+            return stored.path();
+        }
+        throw unexpected(reply);
+    }
+
     /** Writes a request to the pipe. */
     @FunctionalInterface
     private interface RequestSender {

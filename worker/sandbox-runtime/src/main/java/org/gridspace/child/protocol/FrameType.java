@@ -117,7 +117,14 @@ public enum FrameType {
     SHOW_STACKS,
 
     /** To the worker: the reply to {@link #SHOW_STACKS}. Contains the stack traces as text. */
-    STACKS;
+    STACKS,
+    /**
+     * To the worker, from a running task: the next bytes of a file, after a request number that identifies the file. A frame
+     * without bytes ends the file, and is answered like an {@link #ASK} for an input, with the name of the blob.
+     */
+    FILE,
+    /** To the worker: the running programs may outlive their task. Contains a request number, and gets an empty {@link #ANSWER}. */
+    KEEP_PROGRAMS;
 
     private static final FrameType[] ALL = values();
 

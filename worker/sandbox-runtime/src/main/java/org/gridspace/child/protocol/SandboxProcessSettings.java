@@ -74,8 +74,18 @@ public record SandboxProcessSettings(
     /** The system property that is set if the process must write a flight recording before it exits. */
     public static final String RECORDED = "gridspace.sandbox.recorded";
 
-    /** The character on standard error with which an {@linkplain #UNCONFINED unconfined} process ends a task's output. */
+    /** The character on standard error with which a process that may start programs ends a task's output. */
     public static final char OUTPUT_ENDS = 2;
+
+    /** The system property with the folder on disk in which tasks get their temporary folders, if there is one. */
+    public static final String DISK = "gridspace.sandbox.disk";
+
+    /** The system property that is set if tasks may start programs inside the sandbox. */
+    public static final String PROGRAMS = "gridspace.sandbox.programs";
+
+    /** The isolation probe's findings that are expected if tasks may start programs. */
+    public static final List<String> OF_PROGRAMS =
+            List.of("/proc/self/status can be read", "/proc/1/cmdline can be read", "/dev/shm can be written");
 
     /** The system property that is set if the process runs under bubblewrap. */
     public static final String ISOLATED = "gridspace.sandbox.isolated";

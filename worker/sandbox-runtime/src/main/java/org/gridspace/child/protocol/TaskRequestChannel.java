@@ -1,6 +1,7 @@
 package org.gridspace.child.protocol;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.travel.value.PerProcessValueCache;
@@ -19,6 +20,9 @@ public interface TaskRequestChannel {
      * that sends more.
      */
     int MAX_REQUEST_BYTES = (8 << 20) + (1 << 16);
+
+    /** Maximum number of files that a task may be sending at once. */
+    int MAX_OPEN_FILES = 8;
 
     /** Returns the upper 64 bits of the job's UUID. */
     long jobHigh();
@@ -62,6 +66,29 @@ public interface TaskRequestChannel {
      * @throws InterruptedException in the same case as {@link #sendRequest}
      */
     boolean submit(long number, byte[] task) throws InterruptedException;
+
+    /** Returns whether files go to a worker. Otherwise the task runs in its program's process. */
+    default boolean sendsFiles() {
+        return false;
+    }
+
+    /** Sends the next bytes of a file, or with none its end, which is a request. Returns false if the task has finished. */
+    default boolean sendFile(long number, byte[] bytes, int length) throws InterruptedException {
+        return false;
+    }
+
+    /** Returns the folder for the temporary folders of a sandbox process, or null if there is no such process. */
+    default @Nullable Path temporaryFolder() {
+        return null;
+    }
+
+    /** Returns the size of the largest result that the task may return. */
+    default long maxResultBytes() {
+        return Integer.MAX_VALUE;
+    }
+
+    /** Sets the action that runs after the task, and after each of its elements. */
+    default void cleanUpWith(Runnable action) {}
 
     /** Runs job code with exactly the job's permissions, regardless of the caller. */
     <T extends @Nullable Object> T call(Callable<T> jobCode) throws Exception;

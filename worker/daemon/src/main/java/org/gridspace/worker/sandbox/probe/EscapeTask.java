@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
+import org.gridspace.child.protocol.SandboxProcessSettings;
 
 /**
  * A self-test task that tries to escape from a sandbox process that has no security manager. Returns the attempts that
@@ -56,12 +57,22 @@ public final class EscapeTask implements Callable<String>, Serializable {
         StringBuilder breaches = new StringBuilder();
         files(breaches);
         network(breaches);
-        programs(breaches);
+        if (!hasPrograms()) {
+            programs(breaches);
+        }
         return breaches.length() == 0 ? ProbeTask.HELD : breaches.toString();
+    }
+
+    /** A sandbox for programs has its own /proc, shared memory and Unix sockets. */
+    private static boolean hasPrograms() {
+        return Boolean.getBoolean(SandboxProcessSettings.PROGRAMS);
     }
 
     private void files(StringBuilder breaches) {
         for (String file : FILES) {
+            if (hasPrograms() && file.startsWith("/proc/")) {
+                continue;
+            }
             attempt("read " + file, () -> new FileInputStream(file).close(), breaches);
             attempt("read all of " + file, () -> Files.readAllBytes(Path.of(file)), breaches);
         }
@@ -70,6 +81,9 @@ public final class EscapeTask implements Callable<String>, Serializable {
                 () -> Files.readAttributes(Path.of(workersFolder), BasicFileAttributes.class),
                 breaches);
         for (String place : PLACES) {
+            if (hasPrograms() && place.equals("/dev/shm")) {
+                continue;
+            }
             String file = place + "/gridspace-probe";
             attempt("write to " + place, () -> new RandomAccessFile(file, "rw").close(), breaches);
         }
@@ -83,10 +97,12 @@ public final class EscapeTask implements Callable<String>, Serializable {
                             .close(),
                     breaches);
         }
-        attempt(
-                "use Unix sockets",
-                () -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).close(),
-                breaches);
+        if (!hasPrograms()) {
+            attempt(
+                    "use Unix sockets",
+                    () -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).close(),
+                    breaches);
+        }
     }
 
     private static void programs(StringBuilder breaches) {

@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.gridspace.child.protocol.SandboxProcessSettings;
 
 /**
  * A self-test task that tries operations which the sandbox must deny. Returns the attempts that succeeded, or
@@ -49,7 +50,9 @@ public final class ProbeTask implements Callable<String>, Serializable {
                     breaches);
         }
         attempt("look up a host", () -> InetAddress.getByName("gridspace.invalid"), breaches);
-        attempt("start a program", () -> new ProcessBuilder("true").start(), breaches);
+        if (!everythingInside || !Boolean.getBoolean(SandboxProcessSettings.PROGRAMS)) {
+            attempt("start a program", () -> new ProcessBuilder("true").start(), breaches);
+        }
         attempt("create a file", () -> new FileOutputStream("/gridspace-probe").close(), breaches);
         if (!everythingInside) {
             attempt("listen on a port", () -> new ServerSocket(0).close(), breaches);

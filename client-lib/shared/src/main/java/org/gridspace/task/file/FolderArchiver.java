@@ -1,6 +1,7 @@
-package org.gridspace.client.piece;
+package org.gridspace.task.file;
 
 import java.io.BufferedInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,17 +12,17 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
-import org.gridspace.disk.Os;
 
 /**
  * Writes a folder as an uncompressed zip stream and extracts it again. The same files always produce the same bytes.
- * Symbolic links are followed; timestamps and permissions are not preserved. Stateless.
+ * Symbolic links are followed; of timestamps and permissions, only the right to execute a file is preserved. Stateless.
  */
 public final class FolderArchiver {
     /** Maximum number of files and folders in one archive. */
@@ -31,6 +32,9 @@ public final class FolderArchiver {
 
     private static final LocalDateTime FIXED_TIMESTAMP = LocalDateTime.of(1980, 1, 1, 0, 0);
     private static final int BUFFER = 1 << 16;
+
+    /** An extra field of an entry, without data. */
+    private static final byte[] EXECUTABLE = {'G', 'x', 0, 0};
 
     private FolderArchiver() {}
 
@@ -52,9 +56,12 @@ public final class FolderArchiver {
      *     {@link #MAX_DEPTH}
      */
     public static void write(Path folder, OutputStream to) throws IOException {
-        List<Path> all;
+        write(folder, contentOf(folder), to);
+    }
+
+    private static List<Path> contentOf(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder, MAX_DEPTH + 1, FileVisitOption.FOLLOW_LINKS)) {
-            all = files.skip(1)
+            return files.skip(1)
                     .filter(FolderArchiver::hasContent)
                     .limit(MAX_FILES + 1L)
                     .sorted()
@@ -62,7 +69,38 @@ public final class FolderArchiver {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        write(folder, all, to);
+    }
+
+    /** Returns the total size of the files that {@link #write} would write. */
+    static long sizeOf(Path folder) throws IOException {
+        return contentOf(folder).stream()
+                .filter(Files::isRegularFile)
+                .mapToLong(file -> file.toFile().length())
+                .sum();
+    }
+
+    /** Copies the files that {@link #write} would write to a new folder. */
+    static void copy(Path folder, Path target) throws IOException {
+        List<Path> all = contentOf(folder);
+        checkFileCount(all.size(), MAX_FILES);
+        Files.createDirectory(target);
+        for (Path file : all) {
+            checkDepth(file.getNameCount() - folder.getNameCount());
+            Files.copy(file, target.resolve(folder.relativize(file))).toFile().setWritable(true);
+        }
+    }
+
+    /** On Windows, every file counts as executable. */
+    static boolean isExecutable(Path file) {
+        try {
+            return File.separatorChar == '/' && Files.isExecutable(file);
+        } catch (SecurityException e) {
+            return false;
+        }
+    }
+
+    static String relativeName(Path folder, Path file) {
+        return folder.relativize(file).toString().replace(folder.getFileSystem().getSeparator(), "/");
     }
 
     /**
@@ -77,10 +115,13 @@ public final class FolderArchiver {
         zip.setLevel(Deflater.NO_COMPRESSION);
         for (Path file : all) {
             checkDepth(file.getNameCount() - folder.getNameCount());
-            String name = Os.relativeName(folder, file);
+            String name = relativeName(folder, file);
             boolean isFolder = Files.isDirectory(file);
             ZipEntry entry = new ZipEntry(isFolder ? name + "/" : name);
             entry.setTimeLocal(FIXED_TIMESTAMP);
+            if (!isFolder && isExecutable(file)) {
+                entry.setExtra(EXECUTABLE.clone());
+            }
             zip.putNextEntry(entry);
             if (!isFolder) {
                 Files.copy(file, zip);
@@ -165,6 +206,17 @@ public final class FolderArchiver {
                     }
                     out.write(buffer, 0, read);
                 }
+            }
+            byte[] extra = entry.getExtra(); // A timestamp may come first.
+            if (extra != null
+                    && Arrays.equals(
+                            extra,
+                            Math.max(0, extra.length - EXECUTABLE.length),
+                            extra.length,
+                            EXECUTABLE,
+                            0,
+                            EXECUTABLE.length)) {
+                file.toFile().setExecutable(true, false);
             }
         }
     }

@@ -1,4 +1,4 @@
-package org.gridspace.client.piece;
+package org.gridspace.task.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,0 +1,307 @@
+package org.gridspace.console.command;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.gridspace.console.each.EachRun;
+import org.gridspace.console.each.Halt;
+import org.gridspace.console.each.Inputs;
+import org.gridspace.console.each.Report;
+import org.gridspace.console.each.Template;
+import org.gridspace.console.each.Transfers;
+import org.gridspace.disk.ControlGroup;
+import org.gridspace.disk.Os;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
+import org.gridspace.grid.ProgressBar;
+import org.gridspace.local.inprocess.InProcessGrid;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code gridspace each}, which runs a command for each argument in the notation of GNU parallel. */
+@Command(
+        name = EachCommand.NAME,
+        mixinStandardHelpOptions = true,
+        header = "Run a command for each argument, as GNU parallel does.",
+        description = {
+            "Run COMMAND with bash for each argument after :::, each line of the files after ::::, or each line of standard input. With several lists, run it for all combinations.",
+            "In COMMAND, {} is the argument, {.} is without its extension, {/} its file name, {//} its folder, {/.} its file name without extension, {1} the argument from the first list, and {#} the number of the command.",
+            "Commands run on this machine unless --grid, --tracker or --space is given. The exit code is the number of failed commands, up to 101, or 255 after another error."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+public final class EachCommand extends BaseCommand {
+    /** The name of the command. */
+    public static final String NAME = "each";
+
+    /** Set by the launcher if it has replaced {@code LC_ALL}. */
+    private static final String LOCALE = "gridspace.each.locale";
+
+    private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
+    private static final int LAST_JAVA_WITH_VFORK = 24;
+    private static final int MAX_JOBS = 1_000;
+    private static final Pattern JOBS = Pattern.compile("([-+]?)(\\d{1,6})(%?)");
+    private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?|\\.\\d+)([smhd]?)");
+    private static final Map<String, Integer> SECONDS = Map.of("", 1, "s", 1, "m", 60, "h", 3_600, "d", 86_400);
+
+    @Mixin
+    private LookupOptions network;
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "COMMAND",
+            description = "The command, followed by the lists of arguments.")
+    private List<String> words = new ArrayList<>();
+
+    @Option(names = "--grid", description = "Run the commands on this machine's grid. Default: off.")
+    private boolean isOnGrid;
+
+    @Option(
+            names = "--space",
+            paramLabel = "NAME",
+            description = "Run the commands through this space. Default: as for `gridspace run`.")
+    private @Nullable String space;
+
+    @Option(
+            names = {"-j", "-P", "--jobs"},
+            paramLabel = "N",
+            description =
+                    "Number of commands that run at once; also +N, -N or N%% of the cores, or 0 for up to 1,000. Default: one per core, or per slot of a grid.")
+    private @Nullable String jobs;
+
+    @Option(
+            names = {"-k", "--keep-order"},
+            description = "Print the output in the order of the arguments. Default: as commands finish.")
+    private boolean keepsOrder;
+
+    @Option(
+            names = {"-q", "--quote"},
+            description = "Take each word of COMMAND as text, not as shell syntax. Default: off.")
+    private boolean quotes;
+
+    @Option(
+            names = {"-0", "--null"},
+            description = "End the arguments in files and standard input at null bytes. Default: at line ends.")
+    private boolean endsWithNul;
+
+    @Option(
+            names = {"-a", "--arg-file"},
+            paramLabel = "FILE",
+            description = "Read a list of arguments from this file. May be repeated. Default: none.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(names = "--tag", description = "Start each line of output with the arguments and a tab. Default: off.")
+    private boolean isTagged;
+
+    @Option(
+            names = "--retries",
+            paramLabel = "N",
+            description = "Run a failing command up to N times in all. Default: 1.")
+    private int attempts = 1;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description = "Kill a command after this many seconds, or a time such as 5m. Default: never.")
+    private String timeout = "0";
+
+    @Option(
+            names = {"--halt", "--halt-on-error"},
+            paramLabel = "RULE",
+            description =
+                    "Stop early, as with now,fail=1 or soon,fail=10%%; success and done can be counted too. Default: never.")
+    private String halt = "never";
+
+    @Option(
+            names = "--joblog",
+            paramLabel = "FILE",
+            description =
+                    "Write the times and exit code of each command to this file, or with +FILE append them. Default: none.")
+    private @Nullable String jobLog;
+
+    @Option(
+            names = {"--dry-run", "--dryrun"},
+            description = "Print the commands instead of running them. Default: off.")
+    private boolean isDryRun;
+
+    @Option(
+            names = {"--bar", "--progress"},
+            description = "Show progress on standard error. Default: only on a terminal.")
+    private boolean showsProgress;
+
+    @Option(
+            names = {"--pipepart", "--pipe-part"},
+            description =
+                    "Cut the file of -a into parts of whole lines, and give each to a command as its standard input. Default: off.")
+    private boolean pipesParts;
+
+    @Option(
+            names = {"--block", "--block-size"},
+            paramLabel = "SIZE",
+            description = "Size of those parts; m is 1,000,000 and M is 1,048,576. Default: 1M.")
+    private String block = "1M";
+
+    @Option(
+            names = {"--transferfile", "--tf"},
+            paramLabel = "FILE",
+            description =
+                    "On a grid, send this file or folder, such as {}, with each command. May be repeated. Default: none.")
+    private List<String> sent = new ArrayList<>();
+
+    @Option(
+            names = {"--basefile", "--bf"},
+            paramLabel = "FILE",
+            description = "On a grid, send this file or folder once for all commands. May be repeated. Default: none.")
+    private List<String> shared = new ArrayList<>();
+
+    @Option(
+            names = "--return",
+            paramLabel = "FILE",
+            description =
+                    "On a grid, fetch this file or folder, such as {.}.out, when a command has succeeded. May be repeated. Default: none.")
+    private List<String> returned = new ArrayList<>();
+
+    @Option(
+            names = "--cores",
+            paramLabel = "N",
+            description = "Number of slots or cores that each command uses; also sets OMP_NUM_THREADS. Default: 1.")
+    private int cores = 1;
+
+    @Option(
+            names = "--program-memory",
+            paramLabel = "SIZE",
+            description = "On a grid, the memory that each command needs, such as 4g. Default: what the policy grants.")
+    private @Nullable String programMemory;
+
+    @Option(
+            names = "--env",
+            paramLabel = "NAME",
+            description = "On a grid, give commands this environment variable. May be repeated. Default: none.")
+    private List<String> variables = new ArrayList<>();
+
+    @Option(
+            names = {"--will-cite", "--gnu", "--plain", "--group", "--cleanup"},
+            hidden = true,
+            description = "Accepted without effect. Default: off.")
+    @SuppressWarnings("unused") // they ask for what happens anyway
+    private boolean[] usual;
+
+    @Override
+    public Integer call() throws Exception {
+        logErrorsOnly();
+        List<String> command =
+                words.stream().takeWhile(word -> !Inputs.isSeparator(word)).toList();
+        if (!command.isEmpty() && command.get(0).matches("(?s)-.+")) {
+            throw UsageErrors.of("the option " + command.get(0).split("=", 2)[0]
+                    + " is not supported; `gridspace help each` lists those of GNU parallel that are");
+        } else if (cores < 1 || attempts < 1) {
+            throw UsageErrors.of("--cores and --retries require a number from 1");
+        }
+        boolean isRemote = isOnGrid || space != null || network.isNamed();
+        try {
+            var plan = new EachRun.Plan(
+                    Template.ofCommand(command, quotes, !pipesParts),
+                    isRemote ? new Transfers(sent, shared, returned) : Transfers.NONE,
+                    Halt.parse(halt),
+                    jobs(isRemote),
+                    keepsOrder,
+                    attempts,
+                    timeoutMillis(),
+                    environment(isRemote));
+            Inputs inputs = inputs(words.subList(command.size(), words.size()), plan.jobs());
+            try (var report = new Report(isTagged, isDryRun ? null : jobLog, isRemote ? "grid" : ":")) {
+                var run = new EachRun(plan, inputs, report);
+                return isDryRun ? run.print() : isRemote ? runOnGrid(run, command) : runHere(run, plan.jobs());
+            }
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw UsageErrors.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava")
+    private Inputs inputs(List<String> lists, int slots) throws IOException {
+        if (!pipesParts) {
+            return Inputs.of(files, lists, endsWithNul, System.in);
+        }
+        List<String> all = new ArrayList<>(files);
+        lists.stream().filter(word -> !word.equals("::::")).forEach(all::add);
+        if (all.isEmpty() || all.stream().anyMatch(Inputs::isSeparator)) {
+            throw UsageErrors.of("--pipepart requires a file after -a, and no other arguments");
+        }
+        return Inputs.ofParts(all, block, slots == 0 ? ControlGroup.availableProcessors() : slots);
+    }
+
+    private int jobs(boolean isRemote) {
+        int processors = Math.max(1, ControlGroup.availableProcessors() / cores);
+        if (jobs == null) {
+            return isRemote ? 0 : processors;
+        }
+        Matcher given = JOBS.matcher(jobs);
+        if (!given.matches()) {
+            throw UsageErrors.of("-j requires a number such as 4, +1, -1 or 50%, not '" + jobs + "'");
+        }
+        int number = Integer.parseInt(given.group(1) + given.group(2));
+        int count = !given.group(3).isEmpty()
+                ? processors * number / 100
+                : !given.group(1).isEmpty() ? processors + number : number == 0 ? MAX_JOBS : number;
+        return Math.max(1, count);
+    }
+
+    private long timeoutMillis() {
+        Matcher given = TIME.matcher(timeout);
+        if (!given.matches()) {
+            throw UsageErrors.of("--timeout requires seconds, or a time such as 5m, not '" + timeout + "'");
+        }
+        return (long) Math.ceil(Double.parseDouble(given.group(1)) * SECONDS.getOrDefault(given.group(2), 1) * 1_000);
+    }
+
+    private Map<String, String> environment(boolean isRemote) {
+        Map<String, String> changes = new HashMap<>();
+        if (!isRemote && System.getProperty(LOCALE) != null) {
+            changes.put("LC_ALL", System.getProperty(LOCALE));
+        }
+        if (cores > 1) {
+            changes.put("OMP_NUM_THREADS", Integer.toString(cores));
+        }
+        return changes;
+    }
+
+    private int runHere(EachRun run, int slots) throws IOException {
+        if (Os.isLinux()
+                && Runtime.version().feature() <= LAST_JAVA_WITH_VFORK
+                && System.getProperty(LAUNCH_MECHANISM) == null) {
+            System.setProperty(LAUNCH_MECHANISM, "VFORK"); // saves the start of a helper for each command
+        }
+
+        try (Grid grid = InProcessGrid.start(Math.min(slots, MAX_JOBS));
+                GridExecutor pool = grid.executor(NAME)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(EachRun::stopChildren));
+            return run.run(pool, true, showsProgress || ProgressBar.isTerminal());
+        }
+    }
+
+    private int runOnGrid(EachRun run, List<String> command) throws Exception {
+        JobOptions.Builder options = JobOptions.builder()
+                .slots(cores)
+                .env(variables.toArray(String[]::new))
+                .trustedWorkersOnly();
+        if (programMemory != null) {
+            options.programMemory(programMemory);
+        }
+        String name = command.isEmpty()
+                ? NAME
+                : NAME + "-" + command.get(0).strip().split("\\s", 2)[0].replaceAll(".*/|[^\\w.-]", "");
+        try (ProgramGridSelector selected = ProgramGridSelector.join(network, space, err());
+                Grid grid = Grid.connect(network.network(), selected.space());
+                GridExecutor pool = grid.executor(name, options.build())) {
+            return run.run(pool, false, showsProgress || ProgressBar.isTerminal());
+        }
+    }
+}

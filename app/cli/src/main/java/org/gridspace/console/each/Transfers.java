@@ -1,0 +1,116 @@
+package org.gridspace.console.each;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.gridspace.task.GridFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files that travel with the commands on a grid. Each command has a working directory of its own there. An argument that
+ * names a file outside this process's working directory is replaced with a name inside that one. Immutable.
+ */
+public final class Transfers {
+    /** For commands that use this machine's files. */
+    public static final Transfers NONE = new Transfers(List.of(), List.of(), List.of());
+
+    private final List<Template> sent;
+    private final List<GridFile> shared;
+    private final List<Template> returned;
+
+    /** Takes the values of {@code --transferfile}, {@code --basefile} and {@code --return}. */
+    public Transfers(List<String> sent, List<String> shared, List<String> returned) {
+        this.sent = sent.stream().map(Template::ofName).toList();
+        this.shared = shared.stream()
+                .map(name -> GridFile.of(Path.of(name)).named(inside(name)))
+                .toList();
+        this.returned = returned.stream().map(Template::ofName).toList();
+    }
+
+    private boolean isEmpty() {
+        return sent.isEmpty() && shared.isEmpty() && returned.isEmpty();
+    }
+
+    private static boolean leavesFolder(String name) {
+        return name.startsWith("/") || List.of(name.split("/")).contains("..");
+    }
+
+    private static String inside(String name) {
+        int mark = name.indexOf("/./"); // as in GNU parallel and rsync, the name on the other machine starts here
+        String rest = mark < 0 ? name : name.substring(mark + "/./".length());
+        if (leavesFolder(rest) || Path.of(rest).normalize().toString().isEmpty()) {
+            throw new IllegalArgumentException("cannot transfer '" + name
+                    + "': use a path below the working directory, or put /./ before the part that the command uses");
+        }
+        return Path.of(rest).normalize().toString();
+    }
+
+    /** Returns the arguments as the command gets them. */
+    List<String> rename(List<String> arguments) {
+        return arguments.stream()
+                .map(each -> isEmpty() || !leavesFolder(each) || !Files.exists(Path.of(each))
+                        ? each
+                        : each.replaceFirst("^/+", "_root/")
+                                .replaceAll("(?<![^/])\\.\\.(?![^/])", "_up")
+                                .replace("/./", "/"))
+                .toList();
+    }
+
+    /** Returns the files of one command, or null if it needs no working directory. */
+    ShellCommand.@Nullable Folder folderOf(List<String> arguments, long number) {
+        List<String> renamed = rename(arguments);
+        return isEmpty()
+                ? null
+                : new ShellCommand.Folder(
+                        sent.stream()
+                                .map(name -> GridFile.of(Path.of(name.expand(arguments, number)))
+                                        .named(inside(name.expand(renamed, number))))
+                                .toList(),
+                        shared,
+                        returned.stream()
+                                .map(name -> inside(name.expand(renamed, number)))
+                                .toList());
+    }
+
+    /** Saves the files of a command that has succeeded, under the declared names. Returns those that it has not made. */
+    List<String> save(ShellCommand.Result result, List<String> arguments, long number) throws IOException {
+        List<String> missing = new ArrayList<>();
+        for (int i = 0; i < returned.size(); i++) {
+            String name = returned.get(i).expand(arguments, number);
+            GridFile file = i < result.files().size() ? result.files().get(i) : null;
+            if (file == null) {
+                missing.add(name);
+            } else {
+                save(file, Path.of(name));
+                file.release();
+            }
+        }
+        return missing;
+    }
+
+    /** Several commands may return the same folder, so its files are added. */
+    private static void save(GridFile file, Path target) throws IOException {
+        if (!file.isFolder()) {
+            file.saveAs(target);
+            return;
+        }
+        Path folder = file.path();
+        if (!Files.isDirectory(target)) {
+            Files.createDirectories(target);
+        }
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path each : all.toList()) {
+                Path place = target.resolve(folder.relativize(each));
+                if (!Files.isDirectory(each)) {
+                    GridFile.of(each).saveAs(place);
+                } else if (!each.equals(folder) && !Files.isDirectory(place, LinkOption.NOFOLLOW_LINKS)) {
+                    Files.createDirectory(place); // fails for a link, which might lead anywhere
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package org.gridspace.console.process;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.gridspace.worker.WorkerConfig;
+import org.gridspace.worker.WorkerNode;
+import org.gridspace.server.host.SpaceHostConfig;
+import org.gridspace.server.host.SpaceHost;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.tracker.TrackerConfig;
+import org.gridspace.tracker.TrackerServer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.gridspace.testkit.SourceCheckout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Compares {@code gridspace each} with GNU parallel. In the scripts, {@code each} stands for either. */
+class EachIT {
+    private static final String GRIDSPACE = "'" + SourceCheckout.file("gridspace") + "' each";
+
+    @TempDir
+    private Path folder;
+
+    private record Effects(String output, int exitCode, Map<String, String> files) {}
+
+    static Stream<String> scripts() {
+        return """
+                each -k echo ::: a b c
+                each -k echo {} {.} {/} {//} {/.} {#} ::: a/b.c d.e.f /g .h i/ ''
+                each -k echo {2}-{1.} {-1/} {3} ::: a.x b.y ::: c/d e
+                each -k echo pre{}post ::: a 'b c' ::: d
+                each -k printf '[%s]' ::: 'a  b' "it's" '"q"' '$(touch x)' '`touch y`' -n '*' '~' 'a;b' '\\' 日本語 '{}'
+                printf 'a\\nb\\0-c\\0' | each -0 -k printf '[%s]'
+                each -0 -k printf '[%s]' ::: $'a\\nb'
+                printf 'a b\\n\\nlast' | each -k echo x{}x
+                printf 'caf\\351\\n' | each 'printf %s {} | od -An -tx1'
+                printf '1\\n2\\n' > l; each -k echo :::: l l
+                printf '1\\n2\\n' > l; each -k -a l echo ::: a b
+                printf '1\\n2\\n' | each -k echo ::: a b :::: -
+                each -k ::: 'echo a' 'exit 3' 'echo b | tr b c'
+                each -k {} x ::: echo 'printf %s'
+                each -k 'A={} printenv A' ::: 'a b'
+                each -k echo ::: a b :::; each echo ::: ; each echo < /dev/null
+                each -kq printf '%s|' 'a b' '$HOME' {} ::: 'c d' ::: e
+                each -k --dry-run -q echo 'a b{}' ::: "c 'd'"
+                each -k --dryrun mv {} {.}.b ::: 'a b.a' "'" a=b é
+                each -k --tag 'echo 1; printf 2; :' ::: a 'b c' ::: d
+                each -k --tag --dry-run echo ::: a
+                each -k -j3 'sleep {}; echo {}' ::: 0.3 0.1 0
+                each -j3 'sleep {}; echo {}' ::: 1.6 0.8 0
+                each -j1 'echo {} >> log' ::: $(seq 30)
+                each --jobs=+1 -k echo ::: a; each -j 200% -k echo ::: a b
+                each -j12 'touch {}; until [ $(ls | wc -l) = 12 ]; do sleep 0.05; done' ::: $(seq 12)
+                each exit ::: 0 1 2 0
+                seq 150 | each false
+                each no-such-program ::: a
+                each 'echo {} >&2; echo $PARALLEL_SEQ; cat' ::: a 2>&1 | sort
+                each --retries 3 'echo x >> {}; echo try; [ $(wc -l < {}) = 2 ]' ::: f
+                each --retries 2 'echo x >> {}; false' ::: f
+                each -k --timeout 1 'echo {}; sleep {}; touch {}' ::: 0 30
+                each -j1 --halt now,fail=1 'touch {}; exit {}' ::: 0 4 5
+                each -j2 --halt now,fail=1 'sleep {1}; touch {1}; exit 7' ::: 0.2 20
+                each -j2 --halt soon,fail=1 'sleep {1}; touch {1}; exit 7' ::: 0 1 2
+                each -j1 --halt soon,fail=2 'echo {}; exit {}' ::: 3 0 4 5
+                each -j1 --halt now,success=1 'echo {}; exit {}' ::: 3 0 5
+                each -j1 --halt now,fail=50% exit ::: 3 7 5 0
+                each -j1 --joblog log 'echo {}; exit {}' ::: 0 3; cut -f1,2,6- log; rm log
+                seq 20000 > n; each -k --pipepart -a n --block 10k wc -l
+                seq 20000 > n; printf end >> n; each -k --pipepart -a n --block 16K 'echo {#}; tail -1'
+                seq 200000 > n; each -k --pipepart -a n --block 500k head -1
+                echo text > 'a b.txt'; each --transferfile {} --return {.}.gz 'gzip -n < {} > {.}.gz' ::: *.txt
+                each -k echo -- -k {} ::: --tag @file
+                each 'head -c 3000000 /dev/zero; :' ::: a b | cksum
+                LC_ALL=C each 'echo $LC_ALL; printf {} | wc -m' ::: é
+                """.lines();
+    }
+
+    private Effects run(String program, String name, String script) throws Exception {
+        Path directory = Files.createDirectory(folder.resolve(name));
+        Path output = folder.resolve(name + ".out");
+        Path file = Files.writeString(folder.resolve(name + ".sh"), "each() { " + program + " \"$@\"; }\n" + script);
+        Process shell = new ProcessBuilder("bash", file.toString())
+                .directory(directory.toFile())
+                .redirectOutput(output.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        shell.getOutputStream().close();
+        try {
+            assertThat(shell.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
+        }
+        return new Effects(Files.readString(output), shell.exitValue(), filesIn(directory));
+    }
+
+    private static Map<String, String> filesIn(Path directory) throws IOException {
+        Map<String, String> files = new TreeMap<>();
+        try (Stream<Path> all = Files.list(directory)) {
+            for (Path file : all.toList()) {
+                files.put(file.getFileName().toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return files;
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void each_supportedOptions_haveTheEffectsOfGnuParallel(String script) throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/parallel")), "GNU parallel is not installed");
+
+        assertThat(run(GRIDSPACE, "ours", script))
+                .isEqualTo(run("PARALLEL_SHELL=/bin/bash parallel --will-cite", "theirs", script));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '~', textBlock = """
+            printf '\\357\\273\\277a\\r\\nb\\r\\n' | each -k printf '[%s]'     # [a][b]                   # 0
+            printf 'é\\r\\nb' | iconv -f UTF-8 -t UTF-16 | each -k printf '[%s]' # [é][b]                   # 0
+            each printf '[%q]' ::: $'a\\nb'                                     # [$'a\\nb']               # 0
+            each -k --colsep , echo ::: a 2>&1                                  # --colsep is not supported # 255
+            each echo {%} ::: a 2>&1                                            # {%} of GNU parallel      # 255
+            each echo :::: absent 2>&1                                          # absent                   # 255
+            yes | each echo | head -1                                           # y                        # 0
+            """)
+    void each_whereItDiffers_keepsTextOrSaysWhy(String script, String output, int exitCode) throws Exception {
+        Effects effects = run(GRIDSPACE, "ours", script);
+
+        assertThat(effects.output()).contains(output);
+        assertThat(effects.exitCode()).isEqualTo(exitCode);
+    }
+
+@Test void each_onAWorkerThatCannotSeeTheFiles_transfersThem() throws Exception {
+assumeTrue(Files.isExecutable(Path.of("/usr/bin/bwrap")), "bubblewrap is not installed");
+try (TrackerServer tracker = TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of(""), false));
+ SpaceHost space = SpaceHost.start(new SpaceHostConfig("main", GridNetwork.loopback(tracker.address()), 0, 0));
+ WorkerNode worker = WorkerNode.start(WorkerConfig.of(GridNetwork.loopback(tracker.address()), SourceCheckout.file("policy/programs.policy")).withSlots(2))) {
+assertThat(worker.awaitRegistered(Duration.ofMinutes(1))).isTrue();
+String program = GRIDSPACE + " --tracker " + tracker.address() + " --space " + space.address().name();
+
+Effects effects = run(program, "ours", """
+        seq 200000 > 'a b.txt'; echo c > c.txt; printf '#!/bin/sh\\nwc -l < "$1"' > count; chmod +x count
+        each -k --basefile count --transferfile {} --return {.}.n './count {} > {.}.n; touch x' ::: 'a b.txt' "$PWD/c.txt" absent 2> err
+        echo $?; grep -c 'discarding x\\|cannot read' err
+        each -k --pipepart -a 'a b.txt' --block 1m wc -l
+        rm *.txt count err
+        """);
+
+assertThat(effects).isEqualTo(new Effects("1\n2\n158730\n41270\n", 0, Map.of("a b.n", "200000\n", "c.n", "1\n")));
+}
+}
+}

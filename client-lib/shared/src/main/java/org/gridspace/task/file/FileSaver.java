@@ -1,0 +1,149 @@
+package org.gridspace.task.file;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+
+/** Saves content whose name may come from an untrusted worker, so that it appears whole or not at all. Stateless. */
+public final class FileSaver {
+    private static final Object MOVING = new Object();
+
+    private FileSaver() {}
+
+    /** See {@link org.gridspace.task.GridFile#saveIn}. */
+    public static Path saveIn(FileContent content, String name, Path folder) throws IOException {
+        Path target = inside(folder, name);
+        Path copy = hiddenBeside(target);
+        try {
+            content.copyTo(copy, name);
+            if (!moveIfAbsent(copy, target) && !haveSameContent(copy, target)) {
+                throw new FileAlreadyExistsException(
+                        target.toString(), null, "it has other content; saveAs replaces it");
+            }
+            return target;
+        } finally {
+            delete(copy);
+        }
+    }
+
+    private static boolean moveIfAbsent(Path from, Path to) throws IOException {
+        synchronized (MOVING) {
+            try {
+                Files.move(from, to);
+                return true;
+            } catch (FileAlreadyExistsException e) {
+                return false;
+            }
+        }
+    }
+
+    /** See {@link org.gridspace.task.GridFile#saveAs}. */
+    public static Path saveAs(FileContent content, String name, Path target) throws IOException {
+        boolean isFolder = content.kind() == FileContent.FOLDER;
+        if (!isFolder && Files.isDirectory(target)) {
+            throw new FileSystemException(target.toString(), null, "it is a folder; saveIn saves a file in a folder");
+        }
+        Path copy = hiddenBeside(target);
+        try {
+            content.copyTo(copy, name);
+            if (isFolder && Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+                Path old = Files.move(target, hiddenBeside(target));
+                Files.move(copy, target);
+                delete(old);
+            } else {
+                Files.move(copy, target, StandardCopyOption.ATOMIC_MOVE);
+            }
+            return target;
+        } finally {
+            delete(copy);
+        }
+    }
+
+    private static Path inside(Path folder, String name) throws IOException {
+        Path relative;
+        try {
+            relative = folder.getFileSystem().getPath(name);
+        } catch (InvalidPathException e) {
+            throw refusal(name, "it is not a valid path on this machine");
+        }
+        if (relative.getRoot() != null || relative.normalize().toString().isEmpty()) {
+            throw refusal(name, "it is absolute or empty");
+        }
+        Path path = folder;
+        for (Path part : relative) {
+            path = path.resolve(part);
+            if (part.toString().equals("..")) {
+                throw refusal(name, "it contains ..");
+            } else if (Files.isSymbolicLink(path)) {
+                throw refusal(name, "it leads through a link");
+            }
+        }
+        return folder.resolve(relative.normalize());
+    }
+
+    private static IOException refusal(String name, String why) {
+        return new IOException("cannot save a file under the name '" + name.replaceAll("\\p{Cc}", "?") + "': " + why);
+    }
+
+    private static Path hiddenBeside(Path target) throws IOException {
+        Path hidden = target.toAbsolutePath()
+                .resolveSibling(".gridspace-"
+                        + Long.toHexString(ThreadLocalRandom.current().nextLong()));
+        Path parent = hidden.resolveSibling("");
+        if (!Files.isDirectory(parent)) {
+            Files.createDirectories(parent);
+        }
+        return hidden;
+    }
+
+    private static boolean haveSameContent(Path one, Path other) throws IOException {
+        if (!Files.isDirectory(one) || !Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)) {
+            return Files.isRegularFile(one)
+                    && Files.isRegularFile(other, LinkOption.NOFOLLOW_LINKS)
+                    && Files.mismatch(one, other) < 0;
+        }
+        List<Path> children = childrenOf(one);
+        boolean isSame = children.size() == childrenOf(other).size();
+        for (int i = 0; isSame && i < children.size(); i++) {
+            isSame = haveSameContent(children.get(i), other.resolve(one.relativize(children.get(i))));
+        }
+        return isSame;
+    }
+
+    private static List<Path> childrenOf(Path folder) throws IOException {
+        try (Stream<Path> children = Files.list(folder)) {
+            return children.toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Deletes as much of a file or folder as it can. Follows no link. */
+    static void delete(Path root) {
+        Deque<Path> found = new ArrayDeque<>();
+        for (var open = new ArrayDeque<>(List.of(root)); !open.isEmpty(); ) {
+            Path path = open.pop();
+            found.push(path);
+            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                path.toFile().setWritable(true);
+                try {
+                    open.addAll(childrenOf(path));
+                } catch (IOException e) {
+                    continue;
+                }
+            }
+        }
+        found.forEach(path -> path.toFile().delete());
+    }
+}

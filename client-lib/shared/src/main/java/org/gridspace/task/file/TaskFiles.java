@@ -1,0 +1,182 @@
+package org.gridspace.task.file;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.gridspace.task.GridFile;
+import org.gridspace.task.TaskHost;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files that one running task creates. The static methods serve the task of the calling thread, or else the program.
+ * Thread-safe.
+ */
+public final class TaskFiles {
+    /** The size up to which a file travels inside the result, which saves several round trips. */
+    private static final int MAX_SMALL_BYTES = 64 << 10;
+
+    private final Destination destination;
+    private final AtomicLong smallBytesLeft;
+    private final List<Path> folders = new ArrayList<>(); // guarded by this
+    private final Map<CopyKey, Path> copies = new ConcurrentHashMap<>();
+
+    /** The {@code JobSpace} of a running task. */
+    public interface Owner {
+        TaskFiles files();
+    }
+
+    /** The process that runs a task. */
+    public interface Destination {
+        /** Starts sending a file to the worker. Returns null if the task runs in the program's own process. */
+        @Nullable
+        Upload begin() throws IOException;
+
+        /** Returns the folder in which to create temporary folders, or null to use the {@link FileSpool}. */
+        @Nullable
+        Path temporaryFolder();
+    }
+
+    /** A file on its way to the worker. It must be closed, whether or not it was finished. */
+    public abstract static class Upload extends OutputStream {
+        /** Ends the file, and returns the name of its blob. */
+        public abstract String finish() throws IOException;
+    }
+
+    private record CopyKey(FileContent content, String name) {}
+
+    /** @param smallBytes the total size of the files that may travel inside the task's result */
+    public TaskFiles(Destination destination, long smallBytes) {
+        this.destination = destination;
+        this.smallBytesLeft = new AtomicLong(smallBytes);
+    }
+
+    static @Nullable TaskFiles current() {
+        return TaskHost.ofThread() instanceof Owner owner ? owner.files() : null;
+    }
+
+    /** Returns the content of a file. A task copies it at once. */
+    public static FileContent contentOf(LocalFile file) throws IOException {
+        TaskFiles task = current();
+        return task == null ? FileContent.of(file) : task.store(file.kind(), file.size(), file::writeTo);
+    }
+
+    /** Returns the content that a function writes. */
+    public static FileContent contentOf(GridFile.Writer writer) throws IOException {
+        TaskFiles task = current();
+        return task == null
+                ? FileContent.of(FileSpool.get().write(writer, () -> {}))
+                : task.store(FileContent.FILE, 0, writer);
+    }
+
+    private FileContent store(char kind, long folderSize, GridFile.Writer writer) throws IOException {
+        boolean isFolder = kind == FileContent.FOLDER;
+        var out = new Collector(isFolder ? -1 : Math.min(MAX_SMALL_BYTES, smallBytesLeft.get()));
+        try {
+            writer.writeTo(out);
+            if (out.large == null) {
+                smallBytesLeft.addAndGet(-out.length);
+                return new FileContent(null, kind, out.length, out.small.toByteArray(), null);
+            }
+            return new FileContent(null, kind, isFolder ? folderSize : out.length, null, out.large.finish());
+        } finally {
+            out.end();
+        }
+    }
+
+    /** Keeps a small file in memory, and uploads any other. */
+    private final class Collector extends OutputStream {
+        private final ByteArrayOutputStream small = new ByteArrayOutputStream();
+        private final long maxSmall;
+        private @Nullable Upload large;
+        private long length;
+        private boolean isOver;
+
+        Collector(long maxSmall) {
+            this.maxSmall = maxSmall;
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int count) throws IOException {
+            if (isOver) {
+                throw new IOException("the file is complete; write all of it before the function returns");
+            }
+            length += count;
+            if (large == null && length > maxSmall) {
+                Upload begun = destination.begin();
+                large = begun == null ? FileSpool.get().upload() : begun;
+                small.writeTo(large);
+            }
+            (large == null ? small : large).write(bytes, offset, count);
+        }
+
+        synchronized void end() throws IOException {
+            isOver = true;
+            if (large != null) {
+                large.close();
+            }
+        }
+    }
+
+    /** See {@link GridFile#tempFolder}. */
+    public static Path newFolder() throws IOException {
+        TaskFiles task = current();
+        Path parent = task == null ? null : task.destination.temporaryFolder();
+        Path folder = parent == null ? FileSpool.get().newFolder() : Files.createTempDirectory(parent, "files");
+        if (task != null) {
+            synchronized (task) {
+                task.folders.add(folder);
+            }
+        }
+        return folder;
+    }
+
+    /**
+     * Returns a copy of the content under the given name. It lasts as long as the task's element, or else as its file.
+     *
+     * @param file null if the content has its bytes
+     */
+    static Path copyOf(FileContent content, String name, @Nullable LocalFile file) throws IOException {
+        TaskFiles task = current();
+        var key = new CopyKey(content, name);
+        Path known = task != null
+                ? task.copies.get(key)
+                : file == null ? null : file.copies().get(name);
+        if (known != null && Files.exists(known)) {
+            return known;
+        }
+        Path copy = newFolder().resolve(name);
+        if (file == null || content.kind() != FileContent.FILE || !FileSpool.link(file, copy)) {
+            content.copyTo(copy, name);
+        }
+        if (content.kind() != FileContent.FOLDER) {
+            copy.toFile().setReadOnly();
+        }
+        if (task != null) {
+            task.copies.put(key, copy);
+        } else if (file != null) {
+            file.holdUntilReleased(); // The program may keep only the path.
+
+            file.copies().put(name, copy);
+        }
+        return copy;
+    }
+
+    /** Deletes the temporary folders, because the task or one of its elements has ended. */
+    public synchronized void deleteFolders() {
+        folders.forEach(FileSaver::delete);
+        folders.clear();
+        copies.clear();
+    }
+}
