@@ -1,14 +1,5 @@
 package org.gridspace.console.process;
 
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import org.gridspace.worker.WorkerConfig;
-import org.gridspace.worker.WorkerNode;
-import org.gridspace.server.host.SpaceHostConfig;
-import org.gridspace.server.host.SpaceHost;
-import org.gridspace.discovery.GridNetwork;
-import org.gridspace.tracker.TrackerConfig;
-import org.gridspace.tracker.TrackerServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,11 +7,21 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.server.host.SpaceHost;
+import org.gridspace.server.host.SpaceHostConfig;
 import org.gridspace.testkit.SourceCheckout;
+import org.gridspace.tracker.TrackerConfig;
+import org.gridspace.tracker.TrackerServer;
+import org.gridspace.worker.WorkerConfig;
+import org.gridspace.worker.WorkerNode;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,15 +142,21 @@ class EachIT {
         assertThat(effects.exitCode()).isEqualTo(exitCode);
     }
 
-@Test void each_onAWorkerThatCannotSeeTheFiles_transfersThem() throws Exception {
-assumeTrue(Files.isExecutable(Path.of("/usr/bin/bwrap")), "bubblewrap is not installed");
-try (TrackerServer tracker = TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of(""), false));
- SpaceHost space = SpaceHost.start(new SpaceHostConfig("main", GridNetwork.loopback(tracker.address()), 0, 0));
- WorkerNode worker = WorkerNode.start(WorkerConfig.of(GridNetwork.loopback(tracker.address()), SourceCheckout.file("policy/programs.policy")).withSlots(2))) {
-assertThat(worker.awaitRegistered(Duration.ofMinutes(1))).isTrue();
-String program = GRIDSPACE + " --tracker " + tracker.address() + " --space " + space.address().name();
+    @Test
+    void each_onAWorkerThatCannotSeeTheFiles_transfersThem() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/bwrap")), "bubblewrap is not installed");
+        try (TrackerServer tracker =
+                        TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of(""), false));
+                SpaceHost space =
+                        SpaceHost.start(new SpaceHostConfig("main", GridNetwork.loopback(tracker.address()), 0, 0));
+                WorkerNode worker = WorkerNode.start(WorkerConfig.of(
+                                GridNetwork.loopback(tracker.address()), SourceCheckout.file("policy/programs.policy"))
+                        .withSlots(2))) {
+            assertThat(worker.awaitRegistered(Duration.ofMinutes(1))).isTrue();
+            String program = GRIDSPACE + " --tracker " + tracker.address() + " --space "
+                    + space.address().name();
 
-Effects effects = run(program, "ours", """
+            Effects effects = run(program, "ours", """
         seq 200000 > 'a b.txt'; echo c > c.txt; printf '#!/bin/sh\\nwc -l < "$1"' > count; chmod +x count
         each -k --basefile count --transferfile {} --return {.}.n './count {} > {.}.n; touch x' ::: 'a b.txt' "$PWD/c.txt" absent 2> err
         echo $?; grep -c 'discarding x\\|cannot read' err
@@ -157,7 +164,8 @@ Effects effects = run(program, "ours", """
         rm *.txt count err
         """);
 
-assertThat(effects).isEqualTo(new Effects("1\n2\n158730\n41270\n", 0, Map.of("a b.n", "200000\n", "c.n", "1\n")));
-}
-}
+            assertThat(effects)
+                    .isEqualTo(new Effects("1\n2\n158730\n41270\n", 0, Map.of("a b.n", "200000\n", "c.n", "1\n")));
+        }
+    }
 }
