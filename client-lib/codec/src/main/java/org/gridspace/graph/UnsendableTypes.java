@@ -13,7 +13,8 @@ final class UnsendableTypes {
     private static final String THREADS = "start it in the task; tasks may create threads";
     private static final String NATIVE = "it holds native memory; create it in the task" + NativeAddresses.OR_KRYO;
     private static final String OFF_HEAP = "it is off-heap memory; " + NativeAddresses.ADVICE;
-    private static final String RESULT = "call get() first and pass the result to the task";
+    private static final String RESULT =
+            "call get() first and pass the result to the task, or continue it with thenApplyAsync(function, pool)";
     private static final String SHARED =
             "the task would wait on its own private copy; to coordinate across the grid, use ";
 

@@ -52,7 +52,12 @@ final class JobTaskExecutor {
         this.group = group;
         this.signs = signs;
         this.output = output;
-        this.batchHost = new SandboxBatchHost(output, door);
+        this.batchHost = new SandboxBatchHost(output, new Runnable() {
+            @Override
+            public void run() {
+                door.endElement();
+            }
+        });
         this.door = door;
         this.granted = new ArrayList<>();
         for (PermissionSpec permit : settings.permissions()) {

@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("removal") // needed while supported Java versions have a security manager
 final class SandboxBatchHost implements BatchHost {
     private final CapturedOutput output;
-    private final JobSpaceProvider door;
+    private final Runnable cleanup;
     private @Nullable JobClassLoader loader;
     private int number = -1; // guarded by this, as is the next field
     private boolean isUnstoppable;
     private volatile boolean isCancelled;
 
-    SandboxBatchHost(CapturedOutput output, JobSpaceProvider door) {
-        this.door = door;
+    /** @param cleanup runs between two elements */
+    SandboxBatchHost(CapturedOutput output, Runnable cleanup) {
+        this.cleanup = cleanup;
         this.output = output;
     }
 
@@ -80,7 +81,7 @@ final class SandboxBatchHost implements BatchHost {
 
     @Override
     public void endElement() {
-        door.endElement();
+        cleanup.run();
     }
 
     @Override

@@ -67,7 +67,7 @@ final class SimulatedSandbox {
                 0,
                 loader,
                 state,
-                new SandboxBatchHost(new CapturedOutput(null, 0)),
+                new SandboxBatchHost(new CapturedOutput(null, 0), () -> {}),
                 MAX_RESULT_BYTES,
                 null);
         try {
