@@ -192,13 +192,12 @@ class SandboxProfileTest {
     }
 
     @Test
-    void compile_processes_canOnlyBeNone() throws Exception {
+    void compile_processesForEveryone_canOnlyBeNone() throws Exception {
         String processes = "permission org.gridspace.policy.ResourcePermission \"processes\", \"%s\";";
         assertThat(compile(processes.formatted("0")).limit(Resource.PROCESSES)).isZero();
         assertThatThrownBy(() -> compile(processes.formatted("1")))
                 .isInstanceOf(PolicyProblem.class)
-                .hasMessageContaining("p:2:")
-                .hasMessageContaining("tasks cannot start programs");
+                .hasMessageContainingAll("p:2:", "processes must be 0", "only to org.gridspace.policy.OwnerPrincipal");
     }
 
     @Test

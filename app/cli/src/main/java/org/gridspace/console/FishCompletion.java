@@ -58,7 +58,9 @@ final class FishCompletion {
 
     /** Returns the first sentence of a help text, without markup or the final period. */
     private static String firstSentence(String[] texts) {
-        String text = texts.length == 0 ? "" : Ansi.OFF.string(String.format(texts[0].replaceAll("\\$\\{[^}]*}", "")));
+        String text = texts.length == 0
+                ? ""
+                : Ansi.OFF.string(texts[0].replaceAll("\\$\\{[^}]*}|%(?=%)", "").replace("%n", " "));
         int end = text.indexOf(". ");
         return end < 0 ? text.replaceAll("\\.$", "") : text.substring(0, end);
     }

@@ -155,13 +155,13 @@ class GridFileIT {
         GridFile tools = GridFile.of(folder.resolve("tools"));
         try (GridExecutor pool = executor(kind)) {
             GridFile returned = pool.submit(() -> {
-                        Path copy = tools.saveIn(GridFile.tempFolder());
+                        Path copy = tools.saveAs(GridFile.tempFolder().resolve("tools"));
                         Files.writeString(copy.resolve("new.txt"), "new");
                         return GridFile.of(copy);
                     })
                     .get();
 
-            Path saved = returned.saveIn(folder.resolve("out"));
+            Path saved = returned.saveIn(folder.resolve("tools/.././out"));
 
             assertThat(returned.size()).isEqualTo(28);
             assertThat(saved.resolve("run.sh")).isExecutable();
@@ -216,6 +216,45 @@ class GridFileIT {
         write("log.txt", noise(11));
         try (GridExecutor pool = executor(kind)) {
             assertThatThrownBy(() -> pool.submit(() -> file.size())).hasMessageContainingAll("log.txt", "has changed");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void returnedFile_withTheBytesOfAnInput_isIndependentOfIt(String kind) throws Exception {
+        GridFile input = GridFile.of(write("a.bin", noise(LARGE)));
+        try (GridExecutor pool = executor(kind)) {
+            GridFile copy = pool.submit(() -> GridFile.of(input.path())).get();
+            write("a.bin", noise(5));
+
+            assertThat(bytesOf(copy)).isEqualTo(noise(LARGE));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void path_ofALargeProgram_canBeExecuted(String kind) throws Exception {
+        write("tool", noise(LARGE)).toFile().setExecutable(true);
+        GridFile tool = GridFile.of(folder.resolve("tool"));
+        try (GridExecutor pool = executor(kind)) {
+            assertThat(pool.submit(() ->
+                                    Files.getPosixFilePermissions(tool.path()).toString())
+                            .get())
+                    .contains("OWNER_EXECUTE");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void path_ofASmallReturnedFile_isOneCopyUntilItIsReleased(String kind) throws Exception {
+        try (GridExecutor pool = executor(kind)) {
+            GridFile small = pool.submit(() -> GridFile.write("f", out -> out.write('a')))
+                    .get();
+            Path copy = small.path();
+
+            assertThat(small.path()).isEqualTo(copy).hasContent("a");
+            small.release();
+            assertThat(copy).doesNotExist();
         }
     }
 }

@@ -119,6 +119,11 @@ final class JobInputStore implements AutoCloseable {
         default long length() {
             return -1;
         }
+
+        /** Returns whether this is a file that some tasks hold. It is not copied, and its loss fails only those tasks. */
+        default boolean isOfTasks() {
+            return false;
+        }
     }
 
     private record InputFile(Path path) implements ContentWriter {

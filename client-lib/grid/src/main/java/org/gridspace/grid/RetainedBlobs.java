@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps the blobs of one job on the hosts of its space. It renews them, and uploads them again if the space has lost
  * them. A blob that is stored during an outage is uploaded when the space is back. Thread-safe.
  *
- * <p>A blob is uploaded again from a copy in a {@link BlobSpool}. Files are copied only up to a limit. Beyond it they
- * are read again, and the blob's hash shows whether they have changed.
+ * <p>A blob is uploaded again from a copy in a {@link BlobSpool}. Files are copied only up to a limit. Beyond it, and if
+ * tasks hold them, they are read again, and the blob's hash shows whether they have changed.
  */
 final class RetainedBlobs implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RetainedBlobs.class.getName());
@@ -94,6 +94,10 @@ final class RetainedBlobs implements AutoCloseable {
         BlobReference reference() {
             return reference;
         }
+
+        private boolean isOfTasks() {
+            return files != null && files.isOfTasks();
+        }
     }
 
     /**
@@ -133,7 +137,7 @@ final class RetainedBlobs implements AutoCloseable {
      * @param files produces the same content from files for as long as these do not change; null if it has no files
      */
     Blob store(String what, ContentWriter content, @Nullable ContentWriter files) throws IOException {
-        BlobSpool.Copy copy = onOutage == null ? null : copy(content, files != null);
+        BlobSpool.Copy copy = onOutage == null || content.isOfTasks() ? null : copy(content, files != null);
         Blob blob = null;
         try {
             ContentWriter source = copy == null ? content : copy;
@@ -354,7 +358,7 @@ final class RetainedBlobs implements AutoCloseable {
     private void copyFiles() {
         for (Blob blob : all()) {
             ContentWriter files = blob.files;
-            if (files == null || blob.copy != null || blob.reference.length() > MAX_FILE_BYTES) {
+            if (files == null || files.isOfTasks() || blob.copy != null || blob.reference.length() > MAX_FILE_BYTES) {
                 continue;
             }
             try {
@@ -388,6 +392,11 @@ final class RetainedBlobs implements AutoCloseable {
             if (retainIfMissing(blob)) {
                 try {
                     restore(blob, to);
+                } catch (GridUnavailable e) {
+                    if (!blob.isOfTasks()) {
+                        throw e;
+                    }
+                    LOG.log(System.Logger.Level.WARNING, "Tasks of job {0} may fail: {1}", job, e.getMessage());
                 } finally {
                     release(blob);
                 }
@@ -416,7 +425,7 @@ final class RetainedBlobs implements AutoCloseable {
     /** A copy is uploaded even if the hosts have the blob, because the job that has stored it there may delete it. */
     private void restore(Blob blob, Hosts to) throws IOException {
         ContentWriter copy = blob.copy;
-        boolean uploads = copy != null || !to.pieces().renew(blob.reference);
+        boolean uploads = copy != null || blob.isOfTasks() || !to.pieces().renew(blob.reference);
         if (uploads) {
             ContentWriter source = copy == null ? unchangedFiles(blob) : copy;
             if (!write(source, to.pieces().store()).equals(blob.reference)) {

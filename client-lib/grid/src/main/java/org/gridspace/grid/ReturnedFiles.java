@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * long as the program holds them, so that passing one to another task uploads nothing. Thread-safe.
  */
 final class ReturnedFiles {
+    /** What a file takes on a disk at least. */
+    private static final long MIN_FILE_BYTES = 4_096;
+
     private final LargeResultFetcher fetcher;
     private final long maxUntrustedBytes;
     private final Map<Runnable, Long> kept = new LinkedHashMap<>(); // guarded by this, as are the next two fields
@@ -47,11 +50,11 @@ final class ReturnedFiles {
         double bytes = 0;
         for (FileContent file : files) {
             String name = String.valueOf(file.blob());
-            LocalFile known = sent == null ? null : sent.sentAs(name);
+            LocalFile known = sent == null ? null : sent.sentAs(file);
             BlobReference blob = BlobReference.parse(name);
             if (known == null && isInProcess) {
                 known = LocalFile.sharedAs(name);
-                if (known != null) {
+                if (known != null && file.sentFrom() == null) {
                     known.unshare();
                     bytes += known.size();
                 }
@@ -66,7 +69,7 @@ final class ReturnedFiles {
                 throw new TaskFailed("the task has returned a file without its content");
             } else {
                 missing.put(file, blob);
-                bytes += blob.length();
+                bytes += Math.max(MIN_FILE_BYTES, blob.length());
             }
         }
         try {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,8 +24,11 @@ import org.jspecify.annotations.Nullable;
 final class SentFiles {
     private final JobInputStore store;
     private final Map<LocalFile, Use> uses = Collections.synchronizedMap(new WeakHashMap<>());
-    private final Map<String, LocalFile> byBlob = new ConcurrentHashMap<>();
+    private final Map<Sent, LocalFile> sent = new ConcurrentHashMap<>();
     private volatile boolean areWorkersTrusted;
+
+    /** Other files may have the same bytes, so a blob alone does not identify one. */
+    private record Sent(@Nullable UUID file, @Nullable String blob) {}
 
     private static final class Use {
         private volatile @Nullable CountedBlob blob;
@@ -36,15 +40,15 @@ final class SentFiles {
         static final Cleaner CLEANER = Cleaner.create();
     }
 
-    private record Content(LocalFile file) implements JobInputStore.ContentWriter {
+    private record Content(JobInputStore.ContentWriter bytes, long length) implements JobInputStore.ContentWriter {
         @Override
         public void to(OutputStream out) throws IOException {
-            file.writeTo(out);
+            bytes.to(out);
         }
 
         @Override
-        public long length() {
-            return file.size();
+        public boolean isOfTasks() {
+            return true;
         }
     }
 
@@ -79,7 +83,7 @@ final class SentFiles {
 
     private CountedBlob share(LocalFile file, Use use) {
         String name = file.share();
-        byBlob.put(name, file);
+        sent.put(new Sent(file.id(), name), file);
         return new CountedBlob(name, 0, () -> {
             if (forget(name, file, use)) {
                 file.unshare();
@@ -89,17 +93,17 @@ final class SentFiles {
 
     private CountedBlob upload(LocalFile file, Use use) throws IOException {
         Path folder = file.folder();
-        JobInputStore.ContentWriter content = new Content(file);
+        var content = new Content(file::writeTo, file.size());
         if (folder != null) {
             var selected = new InputFolder(folder, PrivateFolders.ofUser(), areWorkersTrusted);
             selected.omissions(folder.toString()).ifPresent(DifferenceWarnings::report);
-            content = selected;
+            content = new Content(selected, selected.length());
         }
         RetainedBlobs.Blob stored = store.store(file.toString(), content, content);
         String name = stored.reference().toString();
         AtomicLong waiting = store.blobs().monitor().waitingFileBytes();
         waiting.addAndGet(file.size());
-        byBlob.put(name, file);
+        sent.put(new Sent(file.id(), name), file);
         return new CountedBlob(name, file.size(), () -> {
             forget(name, file, use);
             waiting.addAndGet(-file.size());
@@ -115,14 +119,14 @@ final class SentFiles {
                 return false;
             }
             use.blob = null;
-            byBlob.remove(name, file);
+            sent.remove(new Sent(file.id(), name));
             return true;
         }
     }
 
-    /** Returns the file that an unfinished task has been sent as the given blob, or null if there is none. */
+    /** Returns the file that an unfinished task has been sent as the given content, or null if there is none. */
     @Nullable
-    LocalFile sentAs(String blob) {
-        return byBlob.get(blob);
+    LocalFile sentAs(FileContent content) {
+        return sent.get(new Sent(content.sentFrom(), content.blob()));
     }
 }

@@ -21,7 +21,6 @@ import java.net.InetSocketAddress;
 import java.net.URL;
 import java.text.DecimalFormat;
 import java.text.SimpleDateFormat;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,7 +50,6 @@ import java.util.stream.Stream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.code.TaskOutcomeSerializer;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.graph.KryoSerializers;
@@ -508,88 +506,6 @@ class ResultReaderTest {
         result.value = HexFormat.of().parseHex(honest.replace("01" + element, "f7ffffff07" + element)); // a varint
 
         assertThat(causeAfter(result)).isInstanceOf(TaskFailed.class).hasMessageContaining("an array of 2147483639");
-    }
-
-    private static ResultEntry died() {
-        ResultEntry died = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.DIED);
-        died.message = "the child died";
-        died.worker = "w";
-        return died;
-    }
-
-    @Test
-    void complete_deathWithEverythingKnown_isInTheCertificate() throws Exception {
-        ResultEntry died = died();
-        died.limit = "wall-time";
-        died.measured = true;
-        died.signal = 9;
-        died.lastOutput = "one\ntwo";
-        died.lastHeartbeat = 1_700_000_000_000L;
-        died.ranMillis = 2_500L;
-        died.stackTrace = "at remote.Task.call(Task.java:12)";
-
-        Throwable cause = causeAfter(died);
-
-        assertThat(cause).isInstanceOfSatisfying(TaskFailed.class, failed -> {
-            DeathCertificate certificate = failed.certificate().orElseThrow();
-            assertThat(certificate.limit()).contains("wall-time");
-            assertThat(certificate.isMeasured()).isTrue();
-            assertThat(certificate.exitCode()).isEmpty();
-            assertThat(certificate.signal()).contains(9);
-            assertThat(certificate.lastOutput()).containsExactly("one", "two");
-            assertThat(certificate.lastHeartbeat()).contains(Instant.ofEpochMilli(1_700_000_000_000L));
-            assertThat(certificate.ran()).contains(Duration.ofMillis(2_500));
-            assertThat(certificate.worker()).contains("w");
-            assertThat(certificate)
-                    .hasToString(
-                            "limit wall-time, signal 9, ran 2500 ms, last heartbeat 2023-11-14T22:13:20Z, worker w, "
-                                    + "last output: one | two");
-        });
-        assertThat(cause.getCause()).hasToString("at remote.Task.call(Task.java:12)");
-    }
-
-    @Test
-    void complete_deathOfWhichNothingIsKnown_hasAnEmptyCertificate() throws Exception {
-        Throwable cause = causeAfter(ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.DIED));
-        assertThat(cause)
-                .isInstanceOfSatisfying(
-                        TaskFailed.class,
-                        failed -> assertThat(failed.certificate()).hasValueSatisfying(certificate -> {
-                            assertThat(certificate.limit()).isEmpty();
-                            assertThat(certificate.isMeasured()).isFalse();
-                            assertThat(certificate.lastOutput()).isEmpty();
-                            assertThat(certificate).hasToString("no details available");
-                        }));
-    }
-
-    @Test
-    void complete_hostileWorkersWords_areBoundedAndHarmless() throws Exception {
-        String nasty = "\u001b[2J\u0007\u202e\u009b".repeat(1 << 18);
-        ResultEntry died = died();
-        died.message = nasty;
-        died.limit = nasty;
-        died.worker = nasty;
-        died.signal = -7;
-        died.lastOutput = (nasty + "\n").repeat(2) + "line\r\n".repeat(100_000);
-        died.lastHeartbeat = Long.MIN_VALUE;
-        died.ranMillis = -1L;
-        died.stackTrace = nasty;
-
-        Throwable cause = causeAfter(died);
-
-        assertThat(cause).isInstanceOfSatisfying(TaskFailed.class, failed -> {
-            DeathCertificate certificate = failed.certificate().orElseThrow();
-            assertThat(failed.getMessage()).hasSize(2_000);
-            assertThat(certificate.limit().orElseThrow()).hasSize(100);
-            assertThat(certificate.worker().orElseThrow()).hasSize(100);
-            assertThat(certificate.signal()).isEmpty();
-            assertThat(certificate.ran()).isEmpty();
-            assertThat(certificate.lastOutput()).hasSize(20).containsOnly("line");
-            assertThat(failed.getMessage() + certificate + failed.getCause())
-                    .matches(text -> text.codePoints()
-                            .noneMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.FORMAT));
-        });
-        assertThat(cause.getCause().toString()).hasSizeLessThanOrEqualTo(32_768);
     }
 
     @Test

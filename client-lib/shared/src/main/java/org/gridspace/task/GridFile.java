@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
 public final class GridFile implements Serializable {
     private static final long serialVersionUID = 1L;
 
+    static {
+        TaskFiles.findTasksWith(() -> TaskHost.ofThread() instanceof TaskFiles.Owner owner ? owner : null);
+    }
+
     private final String name;
     private final FileContent content;
 
@@ -105,7 +109,7 @@ public final class GridFile implements Serializable {
 
     /** Creates a file from the bytes that a function writes. In a task, they take no temporary space. */
     public static GridFile write(String name, Writer writer) {
-        return unchecked(() -> new GridFile(name, TaskFiles.contentOf(writer)));
+        return unchecked(() -> new GridFile(name, TaskFiles.contentOf(writer::writeTo)));
     }
 
     /** Creates an empty folder that is deleted when the task or the element ends, or else when the program exits. */

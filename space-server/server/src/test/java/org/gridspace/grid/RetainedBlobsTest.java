@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,5 +133,29 @@ class RetainedBlobsTest {
         blobs.restore(restarted, true);
 
         assertThat(restarted.pieces().read(stored)).hasContent("original");
+    }
+
+    @Test
+    void restore_changedFileThatTasksHold_restoresTheRest() throws IOException {
+        var held = new JobInputStore.ContentWriter() {
+            @Override
+            public void to(OutputStream out) throws IOException {
+                Files.copy(file, out);
+            }
+
+            @Override
+            public boolean isOfTasks() {
+                return true;
+            }
+        };
+        blobs.store("the picture", held, held);
+        BlobReference other =
+                blobs.store("the data", out -> out.write('d'), null).reference();
+        Files.writeString(file, "modified");
+
+        blobs.restore(restarted, true);
+
+        assertThat(restarted.pieces().renew(stored)).isFalse();
+        assertThat(restarted.pieces().read(other)).hasContent("d");
     }
 }

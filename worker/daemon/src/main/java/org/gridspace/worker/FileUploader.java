@@ -21,6 +21,7 @@ final class FileUploader {
     private final Executor threads;
     private final Map<Long, BlobOutputStream> open = new HashMap<>();
     private final List<BlobReference> stored = new ArrayList<>(0);
+    private int finished;
     private @Nullable IOException problem;
 
     /** @param threads an executor for blocking work */
@@ -47,7 +48,7 @@ final class FileUploader {
 
     /** Ends a file. */
     BlobReference finish(long number) throws IOException {
-        if (problem == null && stored.size() == MAX_FILES) {
+        if (problem == null && finished++ == MAX_FILES) {
             problem = new IOException("a task may return at most " + MAX_FILES + " files; return their folder instead");
         }
         if (problem != null) {
@@ -61,7 +62,7 @@ final class FileUploader {
         }
     }
 
-    /** Records that the task has returned, so that its master takes over the finished files. */
+    /** Spares the finished files, because the task may have passed them on: in its result, an entry or a subtask. */
     void keep() {
         stored.clear();
     }

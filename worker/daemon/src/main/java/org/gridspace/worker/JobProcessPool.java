@@ -30,6 +30,7 @@ import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
 import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.sandbox.MachineMemory;
+import org.gridspace.worker.sandbox.OwnerAllowance;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxProcess;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
@@ -323,7 +324,7 @@ final class JobProcessPool implements TaskRunnerProvider {
         private @Nullable SandboxProcess borrowUnused(Sandbox sandbox, Binding binding, List<String> options)
                 throws IOException, InterruptedException {
             return binding.trust.isOwn()
-                    ? sandbox.borrowForOwner(BORROW_TIMEOUT, options, needsOf(binding.job))
+                    ? sandbox.borrowForOwner(BORROW_TIMEOUT, options, allowanceNeedsOf(binding.job))
                     : sandbox.borrow(BORROW_TIMEOUT, options);
         }
 
@@ -367,6 +368,11 @@ final class JobProcessPool implements TaskRunnerProvider {
         }
     }
 
+    private static OwnerAllowance.Needs allowanceNeedsOf(ActiveJob job) {
+        JobNeeds needs = needsOf(job);
+        return new OwnerAllowance.Needs(needs.slots(), needs.memoryBytes(), needs.programBytes());
+    }
+
     private static JobNeeds needsOf(ActiveJob job) {
         return Objects.requireNonNullElse(job.card().needs(), JobNeeds.NONE);
     }
@@ -374,7 +380,7 @@ final class JobProcessPool implements TaskRunnerProvider {
     @Override
     public int slotsOf(LeasedTask task, ActiveJob job) {
         return task.trust().isOwn()
-                ? usual.ownerAllowance().slotsFor(needsOf(job))
+                ? usual.ownerAllowance().slotsFor(allowanceNeedsOf(job))
                 : needsOf(job).slots();
     }
 

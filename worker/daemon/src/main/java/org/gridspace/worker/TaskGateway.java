@@ -156,6 +156,7 @@ final class TaskGateway implements TaskRequestHandler {
             return;
         }
         enter(request.sequence(), placeOf(request));
+        result.files().keep();
         if (request instanceof HeapRequest.ReadHeap read) {
             segmentReader.apply(read.reading()).thenAccept(reply -> answered(numbered(reply, read.sequence())));
             return;
@@ -184,6 +185,7 @@ final class TaskGateway implements TaskRequestHandler {
             return;
         }
         outputForwarder.begin();
+        result.files().keep();
         SubtaskManager.Subtask subtask = subtasks.make(task);
         ScopedSession current = session();
         NewEntry written =

@@ -44,6 +44,7 @@ class ArchitectureTest extends ArchitectureRules {
                         "org.jspecify..",
                         "net.jini.core.entry",
                         "org.gridspace.task",
+                        "org.gridspace.task.file",
                         "org.gridspace.task.heap",
                         "org.gridspace.codec",
                         "org.gridspace.common",

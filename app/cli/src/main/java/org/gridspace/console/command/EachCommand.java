@@ -19,6 +19,7 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.grid.ProgressBar;
+import org.gridspace.job.JobNeeds;
 import org.gridspace.local.inprocess.InProcessGrid;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -206,11 +207,12 @@ public final class EachCommand extends BaseCommand {
         }
         boolean isRemote = isOnGrid || space != null || network.isNamed();
         try {
+            Halt rule = Halt.parse(halt);
             var plan = new EachRun.Plan(
                     Template.ofCommand(command, quotes, !pipesParts),
                     isRemote ? new Transfers(sent, shared, returned) : Transfers.NONE,
-                    Halt.parse(halt),
-                    jobs(isRemote),
+                    rule,
+                    jobs == null && isRemote && rule.isSoon() ? slotsOfGrid() : jobs(isRemote),
                     keepsOrder,
                     attempts,
                     timeoutMillis(),
@@ -252,6 +254,17 @@ public final class EachCommand extends BaseCommand {
                 ? processors * number / 100
                 : !given.group(1).isEmpty() ? processors + number : number == 0 ? MAX_JOBS : number;
         return Math.max(1, count);
+    }
+
+    /** Returns how many commands the grid can run now. Commands that waited in its queue would start after a halt. */
+    private int slotsOfGrid() throws Exception {
+        try (GridLookup lookup = network.lookup(err())) {
+            long slots = lookup.workers().stream()
+                    .mapToLong(worker ->
+                            Math.min(MAX_JOBS, JobNeeds.number(worker.info().attributes(), "slots")) / cores)
+                    .sum();
+            return (int) Math.max(1, slots);
+        }
     }
 
     private long timeoutMillis() {

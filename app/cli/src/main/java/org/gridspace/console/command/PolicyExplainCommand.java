@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
-import org.gridspace.job.JobNeeds;
 import org.gridspace.policy.PolicyLocator;
 import org.gridspace.policy.PolicyPreview;
 import org.gridspace.policy.PolicyProblem;
@@ -83,7 +82,8 @@ public final class PolicyExplainCommand extends BaseCommand {
         }
         WorkerConfig usual = WorkerConfig.draft(PolicyLocator.standard());
         SandboxProfile profile = isForOwner
-                ? new OwnerAllowance(preview.profile(), usual.memory(), usual.slots()).profileFor(JobNeeds.NONE)
+                ? new OwnerAllowance(preview.profile(), usual.memory(), usual.slots())
+                        .profileFor(OwnerAllowance.Needs.NONE)
                 : preview.profile();
         PolicyExplanation explanation = PolicyExplanation.of(profile, about);
         if (output.json()) {

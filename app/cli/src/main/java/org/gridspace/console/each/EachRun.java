@@ -2,6 +2,7 @@ package org.gridspace.console.each;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.Mapping;
 import org.gridspace.grid.Outcome;
+import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the commands of one command line. The mapping's own thread reads the inputs; all else is confined to one thread. */
@@ -28,12 +30,18 @@ public final class EachRun {
 
     private static final int BROKEN_PIPE = 128 + 13;
 
+    /** The memory that outputs may take while they wait for that of an earlier command. */
+    private static final long MAX_UNPRINTED_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+    private static final long BYTES_PER_COMMAND = 1_024;
+
     private final Plan plan;
     private final Inputs inputs;
     private final Report report;
     private final Map<Long, Started> running = new ConcurrentHashMap<>();
     private final TreeMap<Long, Finished> unprinted = new TreeMap<>();
-    private long started; // guarded by this, as is the next field
+    private long started; // guarded by this, as are the next two fields
+    private long unprintedBytes;
     private @Nullable Integer haltedWith;
     private long printed;
     private long failed;
@@ -65,7 +73,15 @@ public final class EachRun {
             String line,
             @Nullable String problem) {}
 
-    private record Finished(Started command, ShellCommand.Result result) {}
+    private record Finished(Started command, ShellCommand.Result result) {
+        long bytes() {
+            return BYTES_PER_COMMAND + command.line().length() + bytesOf(result.out()) + bytesOf(result.err());
+        }
+
+        private static long bytesOf(@Nullable GridFile output) {
+            return output != null && output.content().hasBytes() ? output.size() : 0;
+        }
+    }
 
     /** Prepares a run. */
     public EachRun(Plan plan, Inputs inputs, Report report) {
@@ -160,11 +176,12 @@ public final class EachRun {
             try {
                 ShellCommand.Folder folder = plan.transfers().folderOf(input.arguments(), number);
                 return new ShellCommand(number, admit(describe(input, number, null)), input.part(), folder, settings);
-            } catch (UncheckedIOException e) { // like a command that misses its file, it fails alone
-                admit(describe(
-                        input,
-                        number,
-                        "cannot read " + Objects.requireNonNull(e.getCause()).getMessage()));
+            } catch (UncheckedIOException
+                    | IllegalArgumentException e) { // like a command that misses its file, it fails alone
+                String problem = e instanceof UncheckedIOException
+                        ? "cannot read " + Objects.requireNonNull(e.getCause()).getMessage()
+                        : e.getMessage();
+                admit(describe(input, number, problem));
                 return new ShellCommand(number, "exit 1", null, null, settings);
             }
         }
@@ -182,7 +199,9 @@ public final class EachRun {
 
     private synchronized String admit(Started command) {
         try {
-            while (haltedWith != null || isPaced() && running.size() >= plan.jobs()) {
+            while (haltedWith != null
+                    || unprintedBytes > MAX_UNPRINTED_BYTES
+                    || isPaced() && running.size() >= plan.jobs()) {
                 wait();
             }
         } catch (InterruptedException e) {
@@ -207,12 +226,16 @@ public final class EachRun {
         }
         boolean halts = count(command, problem != null && result.exitCode() == 0 ? 1 : result.exitCode());
         report.log(command, result);
-        unprinted.put(command.number(), new Finished(command, result));
+        var finished = new Finished(command, result);
+        unprinted.put(command.number(), finished);
+        long added = finished.bytes();
         while (!unprinted.isEmpty() && (!plan.keepsOrder() || unprinted.firstKey() == printed + 1)) {
             Finished next = unprinted.pollFirstEntry().getValue();
             report.print(next.command(), next.result());
             printed++;
+            added -= next.bytes();
         }
+        addUnprinted(added);
         if (problem != null) {
             Report.say(command.line() + ": " + problem);
         }
@@ -220,6 +243,11 @@ public final class EachRun {
             Report.say("starting no more commands after this one, whose exit code is " + result.exitCode() + ": "
                     + command.line());
         }
+    }
+
+    private synchronized void addUnprinted(long bytes) {
+        unprintedBytes += bytes;
+        notifyAll();
     }
 
     /** Without the right to start programs, every other command would fail too. */
@@ -246,7 +274,7 @@ public final class EachRun {
         try {
             List<String> missing = plan.transfers().save(result, command.arguments(), command.number());
             return missing.isEmpty() ? null : "it has not made " + String.join(", ", missing);
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
             return "cannot save its files: " + (e instanceof UncheckedIOException ? e.getCause() : e);
         }
     }

@@ -29,6 +29,11 @@ public record Halt(boolean isNow, String counted, int amount, boolean isPercent)
                 !rule.group(4).isEmpty());
     }
 
+    /** Returns whether the rule stops new commands and lets the running ones end. */
+    public boolean isSoon() {
+        return !isNow && !counted.isEmpty();
+    }
+
     boolean counts(boolean hasFailed) {
         return counted.equals("done") || counted.equals(hasFailed ? "fail" : "success");
     }

@@ -194,9 +194,7 @@ record ShellCommand(
                         write(null, 0, process);
                     }
                 };
-        var thread = new Thread(feeding, "gridspace-each-input");
-        thread.setDaemon(true);
-        thread.start();
+        new Thread(feeding, "gridspace-each-input").start(); // It ends with the command.
         return feeding;
     }
 

@@ -2,7 +2,7 @@ package org.gridspace.console.each;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,11 +42,7 @@ public final class Template {
         if (takesArguments && !REPLACEMENT.matcher(String.join(" ", words)).find()) {
             words.add("{}");
         }
-        String program = words.isEmpty() ? "" : words.get(0).split("[ \t\n=]", 2)[0];
-        return new Template(
-                words,
-                quotesWords,
-                !quotesWords && !REPLACEMENT.matcher(program).find());
+        return new Template(words, quotesWords, !quotesWords);
     }
 
     /** Returns the template of a file name. */
@@ -56,22 +52,27 @@ public final class Template {
 
     /** @param number the number of the command, from 1 */
     String expand(List<String> arguments, long number) {
-        UnaryOperator<String> quoting = quotesArguments ? ShellText::quote : UnaryOperator.identity();
         List<String> expanded = new ArrayList<>();
         for (String word : words) {
+            int programEnd = expanded.isEmpty() ? word.split("[ \t\n=]", 2)[0].length() : 0;
             String text = REPLACEMENT
                     .matcher(word)
                     .replaceAll(found -> Matcher.quoteReplacement(
-                            found.group().equals("{#}")
-                                    ? Long.toString(number)
-                                    : select(arguments, found.group(1)).stream()
-                                            .map(each -> quoting.apply(cut(each, String.valueOf(found.group(2)))))
-                                            .collect(Collectors.joining(SEPARATOR))));
+                            replace(found, arguments, number, quotesArguments && found.start() >= programEnd)));
             for (String part : text.split(SEPARATOR, -1)) {
                 expanded.add(quotesWords ? ShellText.quote(part) : part);
             }
         }
         return String.join(" ", expanded);
+    }
+
+    private static String replace(MatchResult found, List<String> arguments, long number, boolean quotes) {
+        return found.group().equals("{#}")
+                ? Long.toString(number)
+                : select(arguments, found.group(1)).stream()
+                        .map(each -> cut(each, String.valueOf(found.group(2))))
+                        .map(each -> quotes ? ShellText.quote(each) : each)
+                        .collect(Collectors.joining(SEPARATOR));
     }
 
     private static List<String> select(List<String> arguments, @Nullable String position) {

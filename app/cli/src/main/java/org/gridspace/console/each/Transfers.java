@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The files that travel with the commands on a grid. Each command has a working directory of its own there. An argument that
- * names a file outside this process's working directory is replaced with a name inside that one. Immutable.
+ * names a transferred file outside this process's working directory is replaced with a name inside that one. Immutable.
  */
 public final class Transfers {
     /** For commands that use this machine's files. */
@@ -51,12 +51,27 @@ public final class Transfers {
 
     /** Returns the arguments as the command gets them. */
     List<String> rename(List<String> arguments) {
-        return arguments.stream()
-                .map(each -> isEmpty() || !leavesFolder(each) || !Files.exists(Path.of(each))
-                        ? each
-                        : each.replaceFirst("^/+", "_root/")
+        List<String> renamed = new ArrayList<>(arguments);
+        for (int i = 0; i < arguments.size() && !isEmpty(); i++) {
+            String given = arguments.get(i);
+            if (leavesFolder(given)) {
+                List<String> before = namesFor(renamed);
+                renamed.set(
+                        i,
+                        given.replaceFirst("^/+", "_root/")
                                 .replaceAll("(?<![^/])\\.\\.(?![^/])", "_up")
-                                .replace("/./", "/"))
+                                .replace("/./", "/"));
+                if (namesFor(renamed).equals(before)) {
+                    renamed.set(i, given); // it names no file that travels
+                }
+            }
+        }
+        return renamed;
+    }
+
+    private List<String> namesFor(List<String> arguments) {
+        return Stream.concat(sent.stream(), returned.stream())
+                .map(name -> name.expand(arguments, 0))
                 .toList();
     }
 

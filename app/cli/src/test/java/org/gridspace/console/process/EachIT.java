@@ -130,6 +130,7 @@ class EachIT {
             printf '\\357\\273\\277a\\r\\nb\\r\\n' | each -k printf '[%s]'     # [a][b]                   # 0
             printf 'é\\r\\nb' | iconv -f UTF-8 -t UTF-16 | each -k printf '[%s]' # [é][b]                   # 0
             each printf '[%q]' ::: $'a\\nb'                                     # [$'a\\nb']               # 0
+            each {1} {2} ::: echo ::: '$(echo x)'                               # $(echo x)                # 0
             each -k --colsep , echo ::: a 2>&1                                  # --colsep is not supported # 255
             each echo {%} ::: a 2>&1                                            # {%} of GNU parallel      # 255
             each echo :::: absent 2>&1                                          # absent                   # 255
@@ -161,11 +162,14 @@ class EachIT {
         each -k --basefile count --transferfile {} --return {.}.n './count {} > {.}.n; touch x' ::: 'a b.txt' "$PWD/c.txt" absent 2> err
         echo $?; grep -c 'discarding x\\|cannot read' err
         each -k --pipepart -a 'a b.txt' --block 1m wc -l
-        rm *.txt count err
+                    each --return o 'echo {} > o' ::: /usr; cat o; rm o
+                    each --halt soon,fail=1 'sleep 0.5; echo; exit {}' ::: $(seq 20) 2> err | wc -l
+                    rm *.txt count err
         """);
 
             assertThat(effects)
-                    .isEqualTo(new Effects("1\n2\n158730\n41270\n", 0, Map.of("a b.n", "200000\n", "c.n", "1\n")));
+                    .isEqualTo(new Effects(
+                            "1\n2\n158730\n41270\n/usr\n2\n", 0, Map.of("a b.n", "200000\n", "c.n", "1\n")));
         }
     }
 }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.WeakHashMap;
-import org.gridspace.task.JobSpace;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +44,22 @@ public final class FileContent implements Serializable {
     private final byte @Nullable [] bytes;
     private final @Nullable String blob;
 
+    /** Identifies the file from which the program has stored the blob; null if a task has stored it. */
+    private final @Nullable UUID sentFrom;
+
     /** @param id identifies a file of the program; null for one that a task has made */
     FileContent(@Nullable UUID id, char kind, long size, byte @Nullable [] bytes, @Nullable String blob) {
+        this(id, kind, size, bytes, blob, null);
+    }
+
+    private FileContent(
+            @Nullable UUID id,
+            char kind,
+            long size,
+            byte @Nullable [] bytes,
+            @Nullable String blob,
+            @Nullable UUID sentFrom) {
+        this.sentFrom = sentFrom;
         this.id = id;
         this.kind = kind;
         this.size = size;
@@ -69,7 +82,8 @@ public final class FileContent implements Serializable {
 
     /** Returns the form in which this content of the program travels as a blob. */
     public FileContent withBlob(String name) {
-        return new FileContent(id, kind, size, null, name);
+        return new FileContent(
+                id, kind, size, null, name, Objects.requireNonNull(local()).id());
     }
 
     /** Sets the list to which the calling thread adds the content that it deserializes, and returns the previous one. */
@@ -116,6 +130,11 @@ public final class FileContent implements Serializable {
         return bytes == null ? blob : null;
     }
 
+    /** Returns the {@linkplain LocalFile#id ID} of the file that the program has sent as this content, if it has. */
+    public @Nullable UUID sentFrom() {
+        return sentFrom;
+    }
+
     /** Returns whether two objects stand for the same value. */
     public boolean isSameAs(FileContent other) {
         return id != null
@@ -146,8 +165,11 @@ public final class FileContent implements Serializable {
     /** Returns a path with the content. Programs go by the extension, so a copy gets the last part of the name. */
     public Path path(String name) throws IOException {
         LocalFile file = reachable();
-        if (file == null && bytes == null) {
+        if (file == null && bytes == null && kind != PROGRAM) { // a worker's cached files cannot be executed
             return fetch(name);
+        } else if (file == null && bytes != null && TaskFiles.owner() == null) {
+            file = FileSpool.get().write(out -> out.write(bytes), () -> {});
+            placeAt(file);
         }
         Path original = file == null ? null : file.original();
         return original != null ? original : TaskFiles.copyOf(this, fileName(name), file);
@@ -170,11 +192,12 @@ public final class FileContent implements Serializable {
     }
 
     private Path fetch(String name) throws IOException {
-        if (blob == null || TaskFiles.current() == null) {
+        TaskFiles.Owner task = TaskFiles.owner();
+        if (blob == null || task == null) {
             throw new IOException("the content of " + name
                     + " is not on this machine: it travels only with tasks, results and broadcast values");
         }
-        return JobSpace.current().input(blob + "/" + kind + "/" + fileName(name));
+        return task.input(blob + "/" + kind + "/" + fileName(name));
     }
 
     private static String fileName(String name) {

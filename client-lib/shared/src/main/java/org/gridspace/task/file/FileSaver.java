@@ -8,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import org.gridspace.disk.AtomicFiles;
 
 /** Saves content whose name may come from an untrusted worker, so that it appears whole or not at all. Stateless. */
 public final class FileSaver {
@@ -62,7 +62,7 @@ public final class FileSaver {
                 Files.move(copy, target);
                 delete(old);
             } else {
-                Files.move(copy, target, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.move(copy, target);
             }
             return target;
         } finally {

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicLong;
 import org.gridspace.disk.ExclusiveFileLock;
-import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +101,7 @@ public final class FileSpool {
      *
      * @param onDeleted runs on any thread when the stored file has been deleted
      */
-    public LocalFile write(GridFile.Writer writer, Runnable onDeleted) throws IOException {
+    public LocalFile write(TaskFiles.Source writer, Runnable onDeleted) throws IOException {
         try (var out = new Spooled()) {
             writer.writeTo(out.stream);
             return out.complete(onDeleted);
@@ -112,16 +111,6 @@ public final class FileSpool {
     /** Starts the file of a task that runs in this process. */
     TaskFiles.Upload upload() throws IOException {
         return new Spooled();
-    }
-
-    /** Gives a file in the spool a second name. Returns false if it has to be copied. */
-    static boolean link(LocalFile file, Path name) {
-        Path spooled = file.spooled();
-        try {
-            return spooled != null && Files.exists(Files.createLink(name, spooled));
-        } catch (IOException | UnsupportedOperationException e) {
-            return false;
-        }
     }
 
     private final class Spooled extends TaskFiles.Upload {

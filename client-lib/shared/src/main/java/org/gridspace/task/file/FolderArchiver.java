@@ -228,7 +228,7 @@ public final class FolderArchiver {
     private static int makeFolders(Path folder, Path file, int count, int max, FileQuota quota) throws IOException {
         int made = 0;
         for (int i = 1; i <= count; i++) {
-            Path each = folder.resolve(folder.relativize(file).subpath(0, i));
+            Path each = folder.resolve(file.subpath(folder.getNameCount(), folder.getNameCount() + i));
             if (!Files.isDirectory(each)) {
                 checkFileCount(++made, max);
                 quota.reserveFile();
@@ -240,10 +240,12 @@ public final class FolderArchiver {
 
     private static Path resolveInside(Path folder, String name) throws IOException {
         try {
-            Path file = folder.resolve(name).normalize();
-            if (file.startsWith(folder) && !file.equals(folder)) {
-                checkDepth(file.getNameCount() - folder.getNameCount());
-                return file;
+            Path inside = folder.getFileSystem().getPath(name).normalize();
+            if (inside.getRoot() == null
+                    && !inside.startsWith("..")
+                    && !inside.toString().isEmpty()) {
+                checkDepth(inside.getNameCount());
+                return folder.resolve(inside);
             }
         } catch (InvalidPathException e) {
             throw new IOException(

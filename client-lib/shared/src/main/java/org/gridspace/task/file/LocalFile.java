@@ -79,7 +79,7 @@ public final class LocalFile {
         return new LocalFile(path, FileContent.FILE, start, count, fileLength, modified);
     }
 
-    UUID id() {
+    public UUID id() {
         return id;
     }
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.gridspace.task.GridFile;
-import org.gridspace.task.TaskHost;
+import java.util.function.Supplier;
+import org.gridspace.disk.AtomicFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +22,8 @@ public final class TaskFiles {
     /** The size up to which a file travels inside the result, which saves several round trips. */
     private static final int MAX_SMALL_BYTES = 64 << 10;
 
+    private static volatile Supplier<@Nullable Owner> owners = () -> null;
+
     private final Destination destination;
     private final AtomicLong smallBytesLeft;
     private final List<Path> folders = new ArrayList<>(); // guarded by this
@@ -30,6 +32,15 @@ public final class TaskFiles {
     /** The {@code JobSpace} of a running task. */
     public interface Owner {
         TaskFiles files();
+
+        /** Fetches content by name, and returns its path. */
+        Path input(String name);
+    }
+
+    /** Writes the bytes of a file. */
+    @FunctionalInterface
+    public interface Source {
+        void writeTo(OutputStream out) throws IOException;
     }
 
     /** The process that runs a task. */
@@ -57,8 +68,18 @@ public final class TaskFiles {
         this.smallBytesLeft = new AtomicLong(smallBytes);
     }
 
-    static @Nullable TaskFiles current() {
-        return TaskHost.ofThread() instanceof Owner owner ? owner.files() : null;
+    /** Sets the function that returns the task of the calling thread, or null for a thread of the program. */
+    public static void findTasksWith(Supplier<@Nullable Owner> ofThread) {
+        owners = ofThread;
+    }
+
+    static @Nullable Owner owner() {
+        return owners.get();
+    }
+
+    private static @Nullable TaskFiles current() {
+        Owner owner = owner();
+        return owner == null ? null : owner.files();
     }
 
     /** Returns the content of a file. A task copies it at once. */
@@ -68,14 +89,14 @@ public final class TaskFiles {
     }
 
     /** Returns the content that a function writes. */
-    public static FileContent contentOf(GridFile.Writer writer) throws IOException {
+    public static FileContent contentOf(Source writer) throws IOException {
         TaskFiles task = current();
         return task == null
                 ? FileContent.of(FileSpool.get().write(writer, () -> {}))
                 : task.store(FileContent.FILE, 0, writer);
     }
 
-    private FileContent store(char kind, long folderSize, GridFile.Writer writer) throws IOException {
+    private FileContent store(char kind, long folderSize, Source writer) throws IOException {
         boolean isFolder = kind == FileContent.FOLDER;
         var out = new Collector(isFolder ? -1 : Math.min(MAX_SMALL_BYTES, smallBytesLeft.get()));
         try {
@@ -129,7 +150,7 @@ public final class TaskFiles {
         }
     }
 
-    /** See {@link GridFile#tempFolder}. */
+    /** See {@link org.gridspace.task.GridFile#tempFolder}. */
     public static Path newFolder() throws IOException {
         TaskFiles task = current();
         Path parent = task == null ? null : task.destination.temporaryFolder();
@@ -157,8 +178,11 @@ public final class TaskFiles {
             return known;
         }
         Path copy = newFolder().resolve(name);
-        if (file == null || content.kind() != FileContent.FILE || !FileSpool.link(file, copy)) {
+        Path spooled = file == null || content.kind() != FileContent.FILE ? null : file.spooled();
+        if (spooled == null) {
             content.copyTo(copy, name);
+        } else {
+            AtomicFiles.linkOrCopy(spooled, copy);
         }
         if (content.kind() != FileContent.FOLDER) {
             copy.toFile().setReadOnly();

@@ -55,7 +55,8 @@ class KeptSignalTest {
                             PrivateFieldAccessor.of(PrivateFieldAccessor.of(replica, "state"), "stateMachineUpdater"))
                     .get();
 
-            assertThat(PrivateFieldAccessor.of(updater, "awaitForSignal")).isInstanceOf(LogApplierWakeUpSignal.class);
+            // It is replaced when the first entry is applied.
+            await().until(() -> PrivateFieldAccessor.of(updater, "awaitForSignal") instanceof LogApplierWakeUpSignal);
             assertThat(Thread.getAllStackTraces().keySet())
                     .noneMatch(thread -> thread.getName().startsWith("JvmPauseMonitor"));
             place.submitAll(1, 10, 0);

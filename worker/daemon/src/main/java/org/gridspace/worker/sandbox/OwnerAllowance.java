@@ -1,6 +1,5 @@
 package org.gridspace.worker.sandbox;
 
-import org.gridspace.job.JobNeeds;
 import org.gridspace.policy.OwnerGrant;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
@@ -19,6 +18,11 @@ public final class OwnerAllowance {
     private final long overhead;
     private final long memory;
     private final int slots;
+
+    /** What each task of a job asks for. A size of 0 stands for the default. */
+    public record Needs(int slots, long memoryBytes, long programBytes) {
+        public static final Needs NONE = new Needs(1, 0, 0);
+    }
 
     /** @param memory the memory of all processes together, in bytes; no more is shared than the machine has */
     public OwnerAllowance(SandboxProfile policy, long memory, int slots) {
@@ -44,7 +48,7 @@ public final class OwnerAllowance {
     }
 
     /** Returns the number of slots that a task occupies if its job has the given needs. */
-    public int slotsFor(JobNeeds needs) {
+    public int slotsFor(Needs needs) {
         long forPrograms = 0;
         if (needs.programBytes() > 0) {
             long share = Math.max(1, Math.min(memory, MachineMemory.threeQuarters()) / slots);
@@ -65,7 +69,7 @@ public final class OwnerAllowance {
     }
 
     /** Returns the profile of such a task. As in any JVM, direct buffers may be as large as a shared heap. */
-    public SandboxProfile profileFor(JobNeeds needs) {
+    public SandboxProfile profileFor(Needs needs) {
         long heap = Math.max(heapOf(slotsForHeap(needs.memoryBytes())), Math.min(needs.memoryBytes(), maxHeap()));
         SandboxProfile wide = profile.runsPrograms() ? profile.withSlots(slotsFor(needs)) : profile;
         return hasShare

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.disk.Os;
-import org.gridspace.job.JobNeeds;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.worker.sandbox.SandboxLevelDetector.DetectedLevel;
@@ -48,7 +47,7 @@ final class ProcessKinds {
         this.allowance = allowance;
         this.resources = resources;
         this.image = image;
-        SandboxProfile owners = allowance.profileFor(JobNeeds.NONE);
+        SandboxProfile owners = allowance.profileFor(OwnerAllowance.Needs.NONE);
         Path folder = resources.folder().path();
         ofSpares = expectsOwner ? owners : plain;
         network = TaskNetwork.of(plain, folder);

@@ -23,7 +23,6 @@ import org.gridspace.child.image.Jdk;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.disk.Os;
-import org.gridspace.job.JobNeeds;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.jspecify.annotations.Nullable;
@@ -364,7 +363,7 @@ public final class Sandbox implements AutoCloseable {
      *
      * @param needs what the job asks for
      */
-    public @Nullable SandboxProcess borrowForOwner(Duration timeout, List<String> requested, JobNeeds needs)
+    public @Nullable SandboxProcess borrowForOwner(Duration timeout, List<String> requested, OwnerAllowance.Needs needs)
             throws IOException, InterruptedException {
         return borrow(timeout, requested, kinds.allowance().profileFor(needs));
     }

@@ -206,6 +206,9 @@ final class SandboxLevelDetector {
             lines.add("the " + demanded
                     + " level was requested explicitly (--sandbox auto selects the strongest available level)");
         }
+        if (!reached.isolated() && profile.runsPrograms()) {
+            lines.add("programs that your own tasks start run without a sandbox");
+        }
         if (!Os.isLinux()) {
             return lines;
         }

@@ -41,6 +41,7 @@ class ArchitectureTest extends ArchitectureRules {
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         "java..",
+                        "com.sun.management", // the memory of the machine
                         "org.jspecify..",
                         "org.apache..",
                         "org.gridspace.child..",

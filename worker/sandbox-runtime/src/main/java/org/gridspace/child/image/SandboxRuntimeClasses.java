@@ -49,6 +49,8 @@ final class SandboxRuntimeClasses {
             "org/gridspace/task/",
             "org/gridspace/codec/",
             "org/gridspace/common/",
+            "org/gridspace/disk/AtomicFiles",
+            "org/gridspace/disk/Os.",
             "org/gridspace/entry/",
             "org/gridspace/vocabulary/",
             "org/gridspace/weaving/",
