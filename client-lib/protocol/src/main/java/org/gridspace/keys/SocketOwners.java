@@ -43,7 +43,8 @@ public final class SocketOwners {
     public static boolean areKnown() {
         for (String table : TABLES) {
             try (BufferedReader rows = open(table)) {
-                if (rows.readLine() != null && rows.readLine() != null) {
+                rows.readLine(); // the heading
+                if (rows.readLine() != null) {
                     return true;
                 }
             } catch (IOException e) {

@@ -251,11 +251,13 @@ final class AccessAdvisor {
                             ? missing.getName()
                             : missing.getName().concat(":PORT"));
         }
-        if (missing instanceof FilePermission && missing.getActions().equals("execute")) {
+        if (!(missing instanceof FilePermission file)) {
+            return null;
+        } else if (file.getActions().equals("execute")) {
             return AccessAdvice.withoutPrograms();
         }
-        Path path = missing instanceof FilePermission ? FileCalls.pathOf(missing.getName()) : null;
-        return path == null ? null : denied(path, missing.getActions().startsWith("read") ? Use.READ : Use.WRITE);
+        Path path = FileCalls.pathOf(file.getName());
+        return path == null ? null : denied(path, file.getActions().startsWith("read") ? Use.READ : Use.WRITE);
     }
 
     /** Returns advice if the sandbox keeps tasks from using a path in the given way. */

@@ -77,20 +77,8 @@ final class JvmOptions {
             options.add("-D" + SandboxProcessSettings.OWN_ASSERTIONS + "=true");
         }
         boolean isAtHome = startDirectory.equals(image.home());
-        // An agent makes the JVM read archived classes from their jars, whose relative paths do not outlast the start.
-        boolean hasAgent = DiagnosticOptions.areSet()
-                || Stream.concat(options.stream(), localOptions().stream())
-                        .anyMatch(option -> option.matches("-(java)?agent.*"));
-        if (image.archived() && isAtHome && !hasAgent) {
-            // An absolute path, because the JVM opens the archive again when Flight Recorder instruments a class.
-            options.add("-XX:SharedArchiveFile="
-                    + (level.isolated()
-                                    ? Path.of(BubblewrapArgs.HOME)
-                                    : image.home().toAbsolutePath())
-                            .resolve(SandboxImage.ARCHIVE));
-            if (level.isolated()) { // relocation would make each process copy the archive (14 MB, 40 ms)
-                options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
-            }
+        if (image.archived() && isAtHome && !hasAgent(options)) {
+            options.addAll(classArchive(image, level));
         }
         options.addAll(network.jvmOptions(level));
         options.addAll(guard(level.guard(profile), java));
@@ -117,6 +105,23 @@ final class JvmOptions {
                 "-cp",
                 isAtHome ? image.classPath() : image.childJar() + File.pathSeparator + image.codecJar()));
         return options;
+    }
+
+    /** An agent makes the JVM read archived classes from their jars, whose relative paths do not outlast the start. */
+    private static boolean hasAgent(List<String> options) {
+        return DiagnosticOptions.areSet()
+                || Stream.concat(options.stream(), localOptions().stream())
+                        .anyMatch(option -> option.matches("-(java)?agent.*"));
+    }
+
+    private static List<String> classArchive(SandboxImage image, SandboxLevel level) {
+        // An absolute path, because the JVM opens the archive again when Flight Recorder instruments a class.
+        Path home =
+                level.isolated() ? Path.of(BubblewrapArgs.HOME) : image.home().toAbsolutePath();
+        String archive = "-XX:SharedArchiveFile=" + home.resolve(SandboxImage.ARCHIVE);
+        return level.isolated() // relocation would make each process copy the archive (14 MB, 40 ms)
+                ? List.of(archive, "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0")
+                : List.of(archive);
     }
 
     /**
