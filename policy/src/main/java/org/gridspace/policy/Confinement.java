@@ -1,6 +1,6 @@
 package org.gridspace.policy;
 
-/** How far tasks are kept from the machine. A policy file cannot weaken it: only a program can, for its own workers. */
+/** The degree to which tasks are isolated. A policy file cannot weaken it: only a program can, for its own workers. */
 public enum Confinement {
     /** Tasks run in the sandbox, and never as root. */
     SANDBOX,

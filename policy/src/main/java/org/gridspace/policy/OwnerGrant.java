@@ -1,7 +1,7 @@
 package org.gridspace.policy;
 
 /**
- * What a policy gives the tasks of the worker's owner. Immutable.
+ * The permissions and limits that a policy gives the tasks of the worker's owner. Immutable.
  *
  * @param profile the plain grants together with those for the {@link OwnerPrincipal}
  * @param hasShare whether the heap is a slot's share of the worker's memory, if that exceeds the profile's limit

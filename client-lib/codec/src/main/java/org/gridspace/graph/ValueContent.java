@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link ValueComparison} compares of one object. For a JDK class, that is its serial form, without the capacity
+ * The parts of one object that a {@link ValueComparison} compares. For a JDK class, that is its serial form, without the capacity
  * and order of a hash table and without the stack trace of an exception. For other classes, it is every field,
  * transient or not. Confined to one thread.
  */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * long as the program holds them, so that passing one to another task uploads nothing. Thread-safe.
  */
 final class ReturnedFiles {
-    /** What a file takes on a disk at least. */
+    /** The least space that a file takes on a disk. */
     private static final long MIN_FILE_BYTES = 4_096;
 
     private final LargeResultFetcher fetcher;

@@ -19,7 +19,7 @@ import org.gridspace.task.file.TaskFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file or folder as a value. A task can hold it or return it, alone or inside any object, and its content then travels
+ * A file or folder as a value. A task can hold it or return it, alone or inside any object, and its content is then copied
  * between the machines.
  *
  * <pre>{@code
@@ -173,7 +173,7 @@ public final class GridFile implements Serializable {
         content.release();
     }
 
-    /** Returns what travels. */
+    /** Returns the serializable content. */
     @Internal
     public FileContent content() {
         return content;

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * the task's code, only the fields that the code uses are written. Confined to one thread.
  */
 final class TaskWriteHooks implements WriteHooks {
-    /** The size up to which a file travels inside the task, which saves several round trips. */
+    /** The size up to which a file is sent inside the task, which saves several round trips. */
     private static final int MAX_SMALL_FILE_BYTES = 256 << 10;
 
     private static final int MAX_SMALL_FILES_BYTES = 3 << 20;

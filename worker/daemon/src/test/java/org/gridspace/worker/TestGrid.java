@@ -99,6 +99,8 @@ final class TestGrid implements AutoCloseable {
                     policy.toString(),
                     "--slots",
                     "1",
+                    "--memory",
+                    "2g", // the workers share one machine
                     "--hold",
                     "2",
                     "--until-eof"));

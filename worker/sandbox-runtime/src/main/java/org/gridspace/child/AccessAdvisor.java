@@ -48,7 +48,7 @@ final class AccessAdvisor {
 
     private static final String NEVER_GRANTED = "/(dev|proc|sys|run)(/.*)?";
 
-    /** Where an isolated process is if its tasks have no working directory. */
+    /** The current directory of an isolated process whose tasks have no working directory. */
     private static final String RUNTIME_FOLDER = "/gridspace";
 
     private final WarningReceiver warnings;
@@ -72,7 +72,7 @@ final class AccessAdvisor {
     /** The unused paths in scratch space that the running task held when it started. */
     private final Set<Path> captured = ConcurrentHashMap.newKeySet();
 
-    /** What a call does with a path. */
+    /** The way in which a call uses a path. */
     enum Use {
         READ,
         WRITE,
@@ -145,7 +145,7 @@ final class AccessAdvisor {
         }
     }
 
-    /** Reports what the task that has just ended has left in scratch space, or has looked for there in vain. */
+    /** Reports the files that the last task has left in scratch space, or has failed to find there. */
     void onTaskEnd() {
         for (Path path : captured) {
             if (hasContent(path)) {

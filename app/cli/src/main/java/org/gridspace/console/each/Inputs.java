@@ -16,7 +16,7 @@ import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the commands run on. Confined to one thread.
+ * The arguments or parts of a file on which the commands run. Confined to one thread.
  *
  * @param count the number of inputs, or -1 if it is unknown
  */

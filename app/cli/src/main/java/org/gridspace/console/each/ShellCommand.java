@@ -39,7 +39,7 @@ record ShellCommand(
     static final int TIMED_OUT = -1;
 
     /**
-     * What all commands have in common.
+     * The settings that all commands share.
      *
      * @param timeoutMillis 0 for no limit
      * @param variables changes to the environment, in which an empty value removes a variable
@@ -54,7 +54,7 @@ record ShellCommand(
     record Folder(List<GridFile> own, List<GridFile> shared, List<String> returned) implements Serializable {}
 
     /**
-     * What a command has done.
+     * The outcome of a command.
      *
      * @param files for each name that it is to return, the file or null; empty if it has failed
      * @param undeclared some of the other files that it has made

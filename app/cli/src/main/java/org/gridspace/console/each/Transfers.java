@@ -11,7 +11,7 @@ import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files that travel with the commands on a grid. Each command has a working directory of its own there. An argument that
+ * The files that are sent with the commands on a grid. Each command has a working directory of its own there. An argument that
  * names a transferred file outside this process's working directory is replaced with a name inside that one. Immutable.
  */
 public final class Transfers {
@@ -62,7 +62,7 @@ public final class Transfers {
                                 .replaceAll("(?<![^/])\\.\\.(?![^/])", "_up")
                                 .replace("/./", "/"));
                 if (namesFor(renamed).equals(before)) {
-                    renamed.set(i, given); // it names no file that travels
+                    renamed.set(i, given); // it names no transferred file
                 }
             }
         }

@@ -73,14 +73,14 @@ public final class FileContent implements Serializable {
         return content;
     }
 
-    /** Returns the form in which this content of the program travels with its bytes. */
+    /** Returns the form in which this content of the program is sent with its bytes. */
     public FileContent withBytes() throws IOException {
         try (InputStream in = Objects.requireNonNull(local()).open()) {
             return new FileContent(id, kind, size, in.readAllBytes(), null);
         }
     }
 
-    /** Returns the form in which this content of the program travels as a blob. */
+    /** Returns the form in which this content of the program is sent as a blob. */
     public FileContent withBlob(String name) {
         return new FileContent(
                 id, kind, size, null, name, Objects.requireNonNull(local()).id());
@@ -120,7 +120,7 @@ public final class FileContent implements Serializable {
         return bytes == null ? size : bytes.length;
     }
 
-    /** Returns whether the content travels inside this object. */
+    /** Returns whether the content is inside this object. */
     public boolean hasBytes() {
         return bytes != null && kind != FOLDER;
     }
@@ -195,7 +195,7 @@ public final class FileContent implements Serializable {
         TaskFiles.Owner task = TaskFiles.owner();
         if (blob == null || task == null) {
             throw new IOException("the content of " + name
-                    + " is not on this machine: it travels only with tasks, results and broadcast values");
+                    + " is not on this machine: it is sent only with tasks, results and broadcast values");
         }
         return task.input(blob + "/" + kind + "/" + fileName(name));
     }

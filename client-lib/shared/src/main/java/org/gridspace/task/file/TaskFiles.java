@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class TaskFiles {
-    /** The size up to which a file travels inside the result, which saves several round trips. */
+    /** The size up to which a file is sent inside the result, which saves several round trips. */
     private static final int MAX_SMALL_BYTES = 64 << 10;
 
     private static volatile Supplier<@Nullable Owner> owners = () -> null;
@@ -62,7 +62,7 @@ public final class TaskFiles {
 
     private record CopyKey(FileContent content, String name) {}
 
-    /** @param smallBytes the total size of the files that may travel inside the task's result */
+    /** @param smallBytes the total size of the files that may be sent inside the task's result */
     public TaskFiles(Destination destination, long smallBytes) {
         this.destination = destination;
         this.smallBytesLeft = new AtomicLong(smallBytes);

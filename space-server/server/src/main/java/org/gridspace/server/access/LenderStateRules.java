@@ -16,7 +16,7 @@ import org.gridspace.wire.Request;
 
 /**
  * The rules for what members without {@link Right#WRITE} store besides entries: shared objects and entry types. The
- * space does not record who has added these, so the counts begin anew with each leader. Confined to the space's thread.
+ * space does not record who has added these, so the counts start again with each leader. Confined to the space's thread.
  */
 final class LenderStateRules {
     /** A space never removes a type. Programs define most of their types before a worker does, which costs it nothing. */

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Tracks how a sandbox process ends: the first reason for killing it, its exit status and its last output. Thread-safe.
  */
 final class ExitState {
+    private static final int KILL = 9;
+
     private static final long OUTPUT_SLACK = 1 << 20;
     private static final long EXIT_SECONDS = 10;
 
@@ -203,7 +205,8 @@ final class ExitState {
         }
         if (signal != 0) {
             return new ExitReason(
-                    "terminated on " + ExitSignalDecoder.displayName(signal) + ", which its worker did not send");
+                    "terminated on " + ExitSignalDecoder.displayName(signal) + ", which its worker did not send"
+                            + (signal == KILL ? "; the kernel does this when the machine is out of memory" : ""));
         }
         if (code == ChildMain.LIMIT) {
             return new ExitReason("terminated because a thread of its job reached a limit while no task was running");

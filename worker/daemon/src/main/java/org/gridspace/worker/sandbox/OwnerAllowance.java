@@ -6,7 +6,7 @@ import org.gridspace.policy.SandboxProfile;
 
 /**
  * Divides a worker's memory among the running tasks of its owner. Each counts with its heap and with the overhead of a
- * stranger's process, not with the sum of its other limits, which tasks rarely reach. Immutable.
+ * process of another user, not with the sum of its other limits, which tasks rarely reach. Immutable.
  */
 public final class OwnerAllowance {
     private static final long MEBI = 1 << 20;
@@ -19,7 +19,7 @@ public final class OwnerAllowance {
     private final long memory;
     private final int slots;
 
-    /** What each task of a job asks for. A size of 0 stands for the default. */
+    /** The resources that each task of a job asks for. A size of 0 stands for the default. */
     public record Needs(int slots, long memoryBytes, long programBytes) {
         public static final Needs NONE = new Needs(1, 0, 0);
     }

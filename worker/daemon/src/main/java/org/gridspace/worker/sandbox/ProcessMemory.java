@@ -60,6 +60,20 @@ final class ProcessMemory {
         return kib << 10;
     }
 
+    /** Returns whether all threads have given up their memory. The kernel may need a while to free it. */
+    boolean isExiting() {
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(process.resolve("task"))) {
+            for (Path thread : threads) {
+                if (number(lines(thread.resolve("status")), "RssAnon:").isPresent()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException | DirectoryIteratorException e) {
+            return false;
+        }
+    }
+
     /** Returns the memory that no file holds. A page that processes share counts in part. */
     long proportionalBytes() throws IOException {
         try {

@@ -111,7 +111,8 @@ final class ResourceUsageMonitor {
             checkScratchIfDue();
             failures = 0;
         } catch (IOException | RuntimeException e) { // a process must not run on without being measured
-            if (++failures == MAX_FAILURES && exitState.isOpen()) { // not if it is just exiting
+            boolean isExiting = new ProcessMemory(folderOf(java == null ? outermost : java)).isExiting();
+            if (!isExiting && ++failures == MAX_FAILURES && exitState.isOpen()) {
                 exitState.kill(
                         new ExitReason("was killed because its resource usage cannot be measured: " + e.getMessage()));
             }
@@ -161,8 +162,7 @@ final class ResourceUsageMonitor {
         if (nextEstimateNanos - start > 0) {
             return;
         }
-        if (layout.isIsolated()) { // programs have a limit of their own, and there is no shared memory outside scratch
-            // space
+        if (layout.isIsolated()) { // programs have their own limit, and all shared memory is in scratch space
             kernelBytes = kernelBytesOf(memory, profile.hosts().isEmpty());
         } else {
             estimateWithoutIsolation(memory);

@@ -168,7 +168,7 @@ public final class Sandbox implements AutoCloseable {
                         false));
     }
 
-    /** How many processes there may be, and what {@link SandboxConfig} says about their memory and their spare. */
+    /** The maximum number of processes, and the settings of {@link SandboxConfig} for their memory and the spare one. */
     private record Sizing(SandboxCapacity capacity, long memory, int slots, boolean expectsOwner) {}
 
     private static Sandbox open(

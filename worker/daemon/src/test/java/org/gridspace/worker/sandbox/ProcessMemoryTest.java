@@ -54,4 +54,14 @@ class ProcessMemoryTest {
         }
         assertThat(new ProcessMemory(process).visibleKernelBytes(true)).isEqualTo(1 << 20);
     }
+
+    @Test
+    void isExiting_firstThreadHasExited_dependsOnTheOtherThreads() throws IOException {
+        write("task/1/status", "State:\tZ (zombie)\n");
+        write("task/2/status", "State:\tR (running)\n");
+        assertThat(new ProcessMemory(process).isExiting()).isTrue();
+
+        write("task/3/status", "State:\tR (running)\nRssAnon:\t 1000 kB\n");
+        assertThat(new ProcessMemory(process).isExiting()).isFalse();
+    }
 }
