@@ -23,6 +23,14 @@ public final class PolicyLocator {
         return path(url.toString());
     }
 
+    /** Returns the message for a policy file that does not exist. */
+    public static String notFound(Path file) {
+        boolean isBundled = file.toString().endsWith(".policy")
+                && PolicyLocator.class.getResource(String.valueOf(file.getFileName())) != null;
+        return "policy file not found: " + file
+                + (isBundled ? "; the bundled policies are in the directory policy of Gridspace's installation" : "");
+    }
+
     /**
      * Converts a path or URI to a path.
      *

@@ -160,7 +160,7 @@ public final class GridFile implements Serializable {
         return unchecked(() -> FileSaver.saveIn(content, name, folder));
     }
 
-    /** Saves the content at a path, and returns that. It appears whole or not at all, and replaces what is there. */
+    /** Saves the content at a path, and returns that. It appears whole or not at all, and replaces what is there, but never a folder with a file. */
     public Path saveAs(Path path) {
         return unchecked(() -> FileSaver.saveAs(content, name, path));
     }

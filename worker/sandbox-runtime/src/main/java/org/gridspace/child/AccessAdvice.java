@@ -79,6 +79,11 @@ final class AccessAdvice {
                 "\", \"connect\";");
     }
 
+    static String withoutScratchSpace() {
+        return START.concat(
+                "gives tasks no temporary space. Allow it in the worker's policy with: permission java.io.FilePermission \"${gridspace.scratch}/-\", \"read,write,delete\";");
+    }
+
     static String withoutPrograms() {
         return START.concat(
                 "does not let tasks start programs. Allow it with LocalOptions.builder().programs() or gridspace run --programs,"

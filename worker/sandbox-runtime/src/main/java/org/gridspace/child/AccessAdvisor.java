@@ -255,6 +255,8 @@ final class AccessAdvisor {
             return null;
         } else if (file.getActions().equals("execute")) {
             return AccessAdvice.withoutPrograms();
+        } else if (file.getName().startsWith("/scratch/")) {
+            return AccessAdvice.withoutScratchSpace();
         }
         Path path = FileCalls.pathOf(file.getName());
         return path == null ? null : denied(path, file.getActions().startsWith("read") ? Use.READ : Use.WRITE);

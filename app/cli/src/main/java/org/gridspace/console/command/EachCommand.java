@@ -196,7 +196,10 @@ public final class EachCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        logErrorsOnly();
+        boolean isRemote = isOnGrid || space != null || network.isNamed();
+        if (!isRemote) { // On a grid, warnings explain why commands wait.
+            logErrorsOnly();
+        }
         List<String> command =
                 words.stream().takeWhile(word -> !Inputs.isSeparator(word)).toList();
         if (!command.isEmpty() && command.get(0).matches("(?s)-.+")) {
@@ -205,7 +208,6 @@ public final class EachCommand extends BaseCommand {
         } else if (cores < 1 || attempts < 1) {
             throw UsageErrors.of("--cores and --retries require a number from 1");
         }
-        boolean isRemote = isOnGrid || space != null || network.isNamed();
         try {
             Halt rule = Halt.parse(halt);
             var plan = new EachRun.Plan(

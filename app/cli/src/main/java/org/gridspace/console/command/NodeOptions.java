@@ -10,6 +10,7 @@ import org.gridspace.discovery.Gossip;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Identity;
+import org.gridspace.policy.PolicyLocator;
 import org.gridspace.server.host.SpaceHostConfig;
 import org.gridspace.server.host.StorageConfig;
 import org.gridspace.tracker.relay.Relay;
@@ -130,7 +131,7 @@ final class NodeOptions {
     NodeConfig toConfig() {
         Function<GridNetwork, WorkerConfig> config = worker.config();
         worker.policy().filter(file -> !Files.isRegularFile(file)).ifPresent(file -> {
-            throw UsageErrors.of("policy file not found: " + file);
+            throw UsageErrors.of(PolicyLocator.notFound(file));
         });
         long logBytes = UsageErrors.checking("--log-size", ByteSizes::parse).apply(logSize);
         if (logBytes < MIN_LOG_BYTES) {

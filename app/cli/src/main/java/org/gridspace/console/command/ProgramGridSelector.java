@@ -108,8 +108,7 @@ final class ProgramGridSelector implements AutoCloseable {
             throws IOException, InterruptedException {
         lookup.awaitSpace(name);
         if (lookup.members(MemberQuery.WORKERS.sample(1)).isEmpty()) {
-            err.println(MESSAGE_PREFIX
-                    + "the grid has no workers yet; waiting for one (start one with `gridspace worker`)");
+            err.println("gridspace: the grid has no workers yet; waiting for one (start one with `gridspace worker`)");
         }
         return new ProgramGridSelector(
                 name, lookup.uri(name), own, ProgramConsole.ifRequested(lookup, name, own != null, err));

@@ -147,15 +147,13 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
             return detach();
         }
         CommandLineAccess access = CommandLineAccess.install(read, write, unconfined, programs);
-        try {
-            return run();
-        } finally {
-            if (access.isUnused()) {
-                err().println(
-                                "gridspace run: --read, --write, --programs and --unconfined had no effect, because the program has started no grid of its own; on another grid, each worker's policy decides");
-                err().flush();
-            }
+        int exitCode = run();
+        if (exitCode == 0 && access.isUnused()) {
+            err().println(
+                            "gridspace run: --read, --write, --programs and --unconfined had no effect, because the program has started no grid of its own; on another grid, each worker's policy decides");
+            err().flush();
         }
+        return exitCode;
     }
 
     /**

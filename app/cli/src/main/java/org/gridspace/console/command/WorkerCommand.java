@@ -8,6 +8,7 @@ import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.FatalErrorHandler;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.policy.PolicyLocator;
 import org.gridspace.viewer.http.MetricsServer;
 import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
@@ -43,7 +44,7 @@ public final class WorkerCommand extends BaseCommand {
         GridNetwork grid = network.network();
         WorkerConfig config = options.config().apply(grid);
         if (!Files.isRegularFile(config.policy())) {
-            throw new CommandFailedException(ExitCode.POLICY, "policy file not found: " + config.policy());
+            throw new CommandFailedException(ExitCode.POLICY, PolicyLocator.notFound(config.policy()));
         }
         MetricsSettings scraping = metrics.settings();
         network.warnIfInsecure(err());

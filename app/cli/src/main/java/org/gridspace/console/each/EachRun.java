@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.Mapping;
@@ -240,8 +241,8 @@ public final class EachRun {
             Report.say(command.line() + ": " + problem);
         }
         if (halts) {
-            Report.say("starting no more commands after this one, whose exit code is " + result.exitCode() + ": "
-                    + command.line());
+            Report.say((plan.halt().isNow() ? "ending all" : "starting no more")
+                    + " commands after this one, whose exit code is " + result.exitCode() + ": " + command.line());
         }
     }
 
@@ -252,13 +253,15 @@ public final class EachRun {
 
     /** Without the right to start programs, every other command would fail too. */
     private static String describe(@Nullable Throwable failure) {
-        if (failure instanceof TaskFailed task
-                && task.certificate()
-                        .flatMap(each -> each.limit())
-                        .filter("processes"::equals)
-                        .isPresent()) {
+        if (failure instanceof PolicyDenied
+                || failure instanceof SecurityException
+                || failure instanceof TaskFailed task
+                        && task.certificate()
+                                .flatMap(each -> each.limit())
+                                .filter("processes"::equals)
+                                .isPresent()) {
             throw new IllegalStateException(
-                    "a worker does not let your tasks start programs; start your workers with --policy programs.policy: "
+                    "a worker does not let your tasks start programs; start your workers with the bundled policy/programs.policy: "
                             + failure.getMessage(),
                     failure);
         }

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.gridspace.task.GridFile;
-import org.gridspace.task.file.FileContent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,10 +47,8 @@ record ShellCommand(
 
     /**
      * The files that a command needs and makes, under names that are relative to its working directory.
-     *
-     * @param shared files that it only reads
      */
-    record Folder(List<GridFile> own, List<GridFile> shared, List<String> returned) implements Serializable {}
+    record Folder(List<GridFile> sent, List<String> returned) implements Serializable {}
 
     /**
      * The outcome of a command.
@@ -122,24 +119,13 @@ record ShellCommand(
         for (String name : files.returned()) {
             Files.createDirectories(directory.resolve(name).resolveSibling(""));
         }
-        files.own().forEach(file -> file.saveAs(directory.resolve(file.name())));
-        for (GridFile file : files.shared()) {
-            Path place = directory.resolve(file.name());
-            if (file.content().kind() != FileContent.FILE) {
-                file.saveAs(place);
-            } else if (!Files.exists(place)) {
-                Files.createDirectories(place.resolveSibling(""));
-                Files.createSymbolicLink(place, file.path());
-            }
-        }
+        // Copies, because programs such as tar and gzip treat links differently.
+        files.sent().forEach(file -> file.saveAs(directory.resolve(file.name())));
         return directory;
     }
 
     private static List<String> undeclaredIn(Path directory, Folder files) throws IOException {
-        List<Path> known = Stream.concat(
-                        Stream.concat(files.own().stream(), files.shared().stream())
-                                .map(GridFile::name),
-                        files.returned().stream())
+        List<Path> known = Stream.concat(files.sent().stream().map(GridFile::name), files.returned().stream())
                 .map(name -> directory.resolve(name).normalize())
                 .toList();
         try (Stream<Path> all = Files.walk(directory)) {

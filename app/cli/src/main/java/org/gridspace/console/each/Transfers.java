@@ -81,11 +81,12 @@ public final class Transfers {
         return isEmpty()
                 ? null
                 : new ShellCommand.Folder(
-                        sent.stream()
-                                .map(name -> GridFile.of(Path.of(name.expand(arguments, number)))
-                                        .named(inside(name.expand(renamed, number))))
+                        Stream.concat(
+                                        shared.stream(),
+                                        sent.stream()
+                                                .map(name -> GridFile.of(Path.of(name.expand(arguments, number)))
+                                                        .named(inside(name.expand(renamed, number)))))
                                 .toList(),
-                        shared,
                         returned.stream()
                                 .map(name -> inside(name.expand(renamed, number)))
                                 .toList());

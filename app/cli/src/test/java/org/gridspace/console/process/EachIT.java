@@ -162,14 +162,14 @@ class EachIT {
         each -k --basefile count --transferfile {} --return {.}.n './count {} > {.}.n; touch x' ::: 'a b.txt' "$PWD/c.txt" absent 2> err
         echo $?; grep -c 'discarding x\\|cannot read' err
         each -k --pipepart -a 'a b.txt' --block 1m wc -l
-                    each --return o 'echo {} > o' ::: /usr; cat o; rm o
+                    each --basefile 'a b.txt' --return o 'echo {} $(find . -type f -size +9) > o' ::: /usr 2>&1; cat o; rm o
                     each --halt soon,fail=1 'sleep 0.5; echo; exit {}' ::: $(seq 20) 2> err | wc -l
                     rm *.txt count err
         """);
 
             assertThat(effects)
                     .isEqualTo(new Effects(
-                            "1\n2\n158730\n41270\n/usr\n2\n", 0, Map.of("a b.n", "200000\n", "c.n", "1\n")));
+                            "1\n2\n158730\n41270\n/usr ./a b.txt\n2\n", 0, Map.of("a b.n", "200000\n", "c.n", "1\n")));
         }
     }
 }

@@ -172,7 +172,16 @@ public final class FileContent implements Serializable {
             placeAt(file);
         }
         Path original = file == null ? null : file.original();
-        return original != null ? original : TaskFiles.copyOf(this, fileName(name), file);
+        try {
+            return original != null ? original : TaskFiles.copyOf(this, fileName(name), file);
+        } catch (SecurityException e) {
+            TaskFiles.Owner task = TaskFiles.owner();
+            if (task == null) {
+                throw e;
+            }
+            // The policy grants no scratch space, so only the worker can make a file.
+            return (bytes == null ? this : task.files().storeAsBlob(this, name)).fetch(name);
+        }
     }
 
     /** Writes the file or folder to a path that does not exist yet. */

@@ -2,12 +2,14 @@ package org.gridspace.task.file;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -108,6 +110,14 @@ public final class TaskFiles {
             return new FileContent(null, kind, isFolder ? folderSize : out.length, null, out.large.finish());
         } finally {
             out.end();
+        }
+    }
+
+    /** Returns a small file's content as that of a large one. */
+    FileContent storeAsBlob(FileContent small, String name) throws IOException {
+        try (Upload out = Objects.requireNonNull(destination.begin());
+                InputStream in = small.open(name)) {
+            return new FileContent(null, small.kind(), in.transferTo(out), null, out.finish());
         }
     }
 

@@ -182,7 +182,7 @@ final class FileWorkloads {
 
     private static String libraries() throws IOException {
         try {
-            return Path.of(FileWorkloads.class
+            return Path.of(GridFile.class
                                     .getProtectionDomain()
                                     .getCodeSource()
                                     .getLocation()
