@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -94,13 +95,17 @@ final class CachedFiles {
         try (Stream<Path> files = Files.walk(tree)) {
             for (Iterator<Path> each = files.iterator(); each.hasNext(); ) {
                 Path file = each.next();
-                Os.setMode(
-                        file,
-                        Files.isDirectory(file) ? "rwxr-xr-x" : Files.isExecutable(file) ? "r-xr-xr-x" : "r--r--r--");
+                Os.setMode(file, Files.isDirectory(file) ? "rwxr-xr-x" : isProgram(file) ? "r-xr-xr-x" : "r--r--r--");
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /** Unlike {@link Files#isExecutable}, this needs no permission to execute the file. */
+    private static boolean isProgram(Path file) throws IOException {
+        return Os.supportsPosixPermissions(file)
+                && Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE);
     }
 
     static void delete(@Nullable Path tree) {

@@ -17,7 +17,7 @@ final class Scheduled {
     private Scheduled() {}
 
     private static boolean isOdd() {
-        return Runtime.getRuntime().maxMemory() < 100 << 20;
+        return Runtime.getRuntime().maxMemory() < 128 << 20;
     }
 
     /** Squares a number. On the odd worker, the result is wrong for multiples of five. */

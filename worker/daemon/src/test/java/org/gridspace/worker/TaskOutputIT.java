@@ -100,10 +100,10 @@ class TaskOutputIT {
     @Test
     void submit_taskThatPrintsTooMuch_returnsAndItsMasterReadsHowMuchIsMissing() throws Exception {
         try (GridExecutor pool = executor("much", TaskOutput.SHOWN)) {
-            assertThat(pool.submit(Talking.much(1_000_000)).get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+            assertThat(pool.submit(Talking.much(17_000_000)).get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                     .isEqualTo("done");
             assertThat(lines().get(lines().size() - 1))
-                    .endsWith(String.format("(%,d more bytes of output were omitted)", 1_000_000 - (256 << 10)));
+                    .endsWith(String.format("(%,d more bytes of output were omitted)", 17_000_000 - (16 << 20)));
         }
     }
 

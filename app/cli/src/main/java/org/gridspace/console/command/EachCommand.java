@@ -313,7 +313,7 @@ public final class EachCommand extends BaseCommand {
         String name = command.isEmpty()
                 ? NAME
                 : NAME + "-" + command.get(0).strip().split("\\s", 2)[0].replaceAll(".*/|[^\\w.-]", "");
-        try (ProgramGridSelector selected = ProgramGridSelector.join(network, space, err());
+        try (ProgramGridSelector selected = ProgramGridSelector.join("each", network, space, err());
                 Grid grid = Grid.connect(network.network(), selected.space());
                 GridExecutor pool = grid.executor(name, options.build())) {
             return run.run(pool, false, showsProgress || ProgressBar.isTerminal());

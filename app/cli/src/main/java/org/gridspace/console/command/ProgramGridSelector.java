@@ -32,12 +32,14 @@ final class ProgramGridSelector implements AutoCloseable {
     /**
      * Joins the grid that a tracker lists.
      *
+     * @param command names the command in messages
      * @param space the space to use; null to choose one, or to start one in this process
      * @param err receives messages about what the command is waiting for
      * @throws GridUnavailable if no tracker responds or the space does not exist
      */
-    static ProgramGridSelector join(LookupOptions network, @Nullable String space, PrintWriter err) throws Exception {
-        return join(network.lookup(err), network, space, err);
+    static ProgramGridSelector join(String command, LookupOptions network, @Nullable String space, PrintWriter err)
+            throws Exception {
+        return join(command, network.lookup(err), network, space, err);
     }
 
     /** Joins a grid without naming a space, or starts a local grid with two workers if no tracker responds. */
@@ -52,23 +54,24 @@ final class ProgramGridSelector implements AutoCloseable {
             // The embedded grid serves its own console.
             return new ProgramGridSelector("local", own.get().uri(), own, ProgramConsole.NONE);
         }
-        return join(lookup, network, null, err);
+        return join("run", lookup, network, null, err);
     }
 
     private static ProgramGridSelector join(
-            GridLookup found, LookupOptions network, @Nullable String space, PrintWriter err) throws Exception {
+            String command, GridLookup found, LookupOptions network, @Nullable String space, PrintWriter err)
+            throws Exception {
         try (GridLookup lookup = found) {
             String named =
                     space != null ? space : network.node().map(NodeCard::space).orElse("");
             if (space != null || !named.isEmpty()) {
-                return joined(lookup, named, null, err);
+                return joined(command, lookup, named, null, err);
             } else if (!mayHaveOwnSpace(lookup.network())) {
-                return joined(lookup, onlySpace(lookup), null, err);
+                return joined(command, lookup, onlySpace(lookup), null, err);
             }
             CloseOnShutdown<TemporarySpace> own = CloseOnShutdown.of(TemporarySpace.start(network.network()));
             try {
                 own.get().awaitRegistered(network.limit().longest());
-                return joined(lookup, own.get().name(), own, err);
+                return joined(command, lookup, own.get().name(), own, err);
             } catch (Exception e) {
                 own.blockIfShuttingDown();
                 own.close();
@@ -104,11 +107,12 @@ final class ProgramGridSelector implements AutoCloseable {
     }
 
     private static ProgramGridSelector joined(
-            GridLookup lookup, String name, @Nullable CloseOnShutdown<?> own, PrintWriter err)
+            String command, GridLookup lookup, String name, @Nullable CloseOnShutdown<?> own, PrintWriter err)
             throws IOException, InterruptedException {
         lookup.awaitSpace(name);
         if (lookup.members(MemberQuery.WORKERS.sample(1)).isEmpty()) {
-            err.println("gridspace: the grid has no workers yet; waiting for one (start one with `gridspace worker`)");
+            err.println("gridspace " + command
+                    + ": the grid has no workers yet; waiting for one (start one with `gridspace worker`)");
         }
         return new ProgramGridSelector(
                 name, lookup.uri(name), own, ProgramConsole.ifRequested(lookup, name, own != null, err));

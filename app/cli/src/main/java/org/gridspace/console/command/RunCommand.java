@@ -191,7 +191,7 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
                     + " (the other source files are found automatically)");
         }
         ExampleRunner example = ExampleRunner.of(program, args, spec());
-        try (ProgramGridSelector job = ProgramGridSelector.join(network, space, err())) {
+        try (ProgramGridSelector job = ProgramGridSelector.join("run", network, space, err())) {
             try {
                 BackgroundRunRegistry.ofThisUser().registerCurrentProcess(program);
                 int exitCode = run(example, grid, job.space());
@@ -210,7 +210,7 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
             System.setProperty(ConnectOptions.INSECURE_NETWORK, "true"); // for the program's own call to Grid.connect
         }
         try (LazyGridUriProperties property = LazyGridUriProperties.install(() -> isNamed
-                ? ProgramGridSelector.join(network, space, err())
+                ? ProgramGridSelector.join("run", network, space, err())
                 : ProgramGridSelector.joinOrStart(network, err()))) {
             if (isNamed) {
                 property.getProperty(LazyGridUriProperties.NAME); // connect now: a grid that was named must exist

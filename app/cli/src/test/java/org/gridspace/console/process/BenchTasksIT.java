@@ -76,7 +76,7 @@ class BenchTasksIT {
     }
 
     private static void assertProcessorTime(String row, String report, JsonNode metrics) {
-        String figure = row.startsWith("map") ? "processor µs/element" : "processor µs/task";
+        String figure = row.matches("map.*|thumbnails|folder") ? "processor µs/element" : "processor µs/task";
         assertThat(report).containsPattern("(?m)^" + row + ", " + figure + " +[0-9]");
         assertThat(metrics)
                 .filteredOn(metric -> metric.get("work").asText().equals(row)

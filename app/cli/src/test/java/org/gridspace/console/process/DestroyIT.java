@@ -28,7 +28,7 @@ class DestroyIT {
                 Administrable proxy = (Administrable) registrar.lookup(template);
                 ((DestroyAdmin) proxy.getAdmin()).destroy();
                 assertThat(space.awaitExit(Duration.ofSeconds(5))).isZero();
-                assertThat(space.err()).isEmpty();
+                assertThat(space.err()).singleElement().asString().contains("has no credentials");
                 assertThat(registrar.lookup(template)).isNull();
             }
         }

@@ -71,7 +71,10 @@ class RestartIT {
         Launched again = grid.host("kept");
         again.awaitReady();
 
-        assertThat(again.err()).hasSize(1).allMatch(line -> line.contains("WARN") && line.contains("log_inprogress"));
+        assertThat(again.err())
+                .filteredOn(line -> !line.contains("has no credentials"))
+                .hasSize(1)
+                .allMatch(line -> line.contains("WARN") && line.contains("log_inprogress"));
         assertThat(grid.find("kept").read(new Kept(10, "all"), null, 0)).isNotNull();
     }
 
