@@ -25,8 +25,9 @@ public final class PolicyLocator {
 
     /** Returns the message for a policy file that does not exist. */
     public static String notFound(Path file) {
-        boolean isBundled = file.toString().endsWith(".policy")
-                && PolicyLocator.class.getResource(String.valueOf(file.getFileName())) != null;
+        boolean isBundled = file.getParent() == null
+                && file.toString().endsWith(".policy")
+                && PolicyLocator.class.getResource(file.toString()) != null;
         return "policy file not found: " + file
                 + (isBundled ? "; the bundled policies are in the directory policy of Gridspace's installation" : "");
     }

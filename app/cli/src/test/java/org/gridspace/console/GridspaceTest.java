@@ -213,6 +213,12 @@ class GridspaceTest {
     }
 
     @Test
+    void worker_bareNameOfABundledPolicy_saysWhereItIs() {
+        assertThat(Ran.gridspace("worker", "--policy", "programs.policy").err().toString())
+                .contains("in the directory policy");
+    }
+
+    @Test
     void worker_missingPolicyFile_endsWithThree() {
         Ran ran = Ran.gridspace("worker", NOBODY, "--policy", "/nowhere/strict.policy");
         assertThat(ran.errorLines()).containsExactly("gridspace worker: policy file not found: /nowhere/strict.policy");
