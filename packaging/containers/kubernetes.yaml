@@ -73,6 +73,7 @@ spec:
           imagePullPolicy: IfNotPresent
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: GRIDSPACE_READY_FILE, value: /tmp/ready} # a restarted container has a new /tmp
           command:
             - sh
             - -c
@@ -80,6 +81,8 @@ spec:
               if [ "$POD" = host-0 ]; then set -- jobs --replicas 3; else set -- "$POD"; fi
               exec /entrypoint space "$@" --host "$POD.gridspace" --data /var/lib/gridspace/space
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          # A host is ready when its replicas have caught up, so a rolling update never costs the space its majority.
+          readinessProbe: {exec: {command: [test, -e, /tmp/ready]}, periodSeconds: 2}
           resources: {requests: {memory: 1Gi}}
           volumeMounts:
             - {name: data, mountPath: /var/lib/gridspace}
@@ -91,6 +94,15 @@ spec:
   volumeClaimTemplates:
     - metadata: {name: data}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: host
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: gridspace-host}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -106,11 +118,8 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # The sandbox creates namespaces, which the default seccomp and AppArmor profiles forbid. With those profiles, a worker runs
-      # only its owner's tasks.
-      # On Ubuntu nodes, load packaging/apparmor/gridspace and use appArmorProfile: {type: Localhost, localhostProfile:
-      # gridspace}.
-      securityContext: {runAsNonRoot: true, seccompProfile: {type: Unconfined}, appArmorProfile: {type: Unconfined}}
+      # With these profiles, a worker runs only its owner's tasks. kubernetes-sandbox.yaml allows the full sandbox.
+      securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: worker
           image: gridspace:latest

@@ -96,6 +96,11 @@ install_packages() {
   if [ -n "$system_tests" ]; then
     need ip iproute2 # only root can create network namespaces
     need nft nftables
+    need curl curl
+    need ps procps
+    need ssh openssh-client
+    need /usr/sbin/sshd openssh-server
+    [ -z "$wants_cluster" ] || need /usr/sbin/slurmctld 'slurmctld slurmd slurm-client munge'
     need busybox busybox # simulates a system without the GNU tools
     need deb-systemd-helper init-system-helpers # dependencies of the Debian package
     need adduser adduser
@@ -108,8 +113,28 @@ install_packages() {
   [ -z "$wants_jdk" ] || missing="$missing $(late_jdk_package)"
   [ -n "${missing% }" ] || return 0
   echo "Installing packages for the tests:$missing"
+  # The tests start their own servers, so the packages must not start any.
+  if [ ! -e /usr/sbin/policy-rc.d ]; then
+    printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d && chmod +x /usr/sbin/policy-rc.d
+    trap 'rm /usr/sbin/policy-rc.d' EXIT
+    trap 'exit 130' INT TERM
+    blocks_servers=yes
+  fi
   DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends $missing > /dev/null ||
     echo "Could not install$missing. Tests that need them fail or are skipped."
+  for server in openssh-server:ssh munge:munge slurmctld:slurmctld slurmd:slurmd; do
+    case "$missing " in *" ${server%:*} "*) systemctl disable "${server#*:}" > /dev/null 2>&1 || true ;; esac
+  done
+  [ -z "${blocks_servers:-}" ] || { rm /usr/sbin/policy-rc.d && trap - EXIT INT TERM; }
+}
+
+# Installs a Kubernetes API server from conda-forge, because Debian has none.
+install_kubernetes() {
+  prefix=${XDG_CACHE_HOME:-$HOME/.cache}/gridspace-tests/kubernetes
+  [ ! -x "$prefix/bin/kube-apiserver" ] || return 0
+  echo "Installing a Kubernetes API server in $prefix for the tests"
+  micromamba create -q -y -p "$prefix" --override-channels -c conda-forge kubernetes-server=1.34.3 kubernetes-client=1.34.3 etcd > /dev/null ||
+    echo "Could not install it, which requires micromamba. KubernetesIT is skipped."
 }
 
 logs=testing/testkit/target
@@ -173,6 +198,9 @@ if [ "$mode" = --lint ]; then
   exit
 fi
 
+wants_cluster=''
+case " $* " in *' --all '* | *' SlurmIT '*) wants_cluster=yes ;; esac
+case " $* " in *' --all '* | *' KubernetesIT '*) install_kubernetes ;; esac
 install_packages
 start=$(date +%s)
 touch "$logs/build.started"

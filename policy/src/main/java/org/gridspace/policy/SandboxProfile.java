@@ -80,6 +80,8 @@ public record SandboxProfile(
 
     /** Returns a copy with another confinement. Unconfined tasks keep only the limits, and run in this process's directory. */
     public SandboxProfile with(Confinement other) {
+        OwnerGrant owners =
+                owner == null ? null : new OwnerGrant(owner.profile().with(other), owner.hasShare());
         return other == Confinement.NONE
                 ? new SandboxProfile(
                         source,
@@ -91,7 +93,7 @@ public record SandboxProfile(
                         true,
                         Path.of("").toAbsolutePath(),
                         other,
-                        null,
+                        owners,
                         slots)
                 : new SandboxProfile(
                         source,
@@ -103,7 +105,7 @@ public record SandboxProfile(
                         everythingInside,
                         directory,
                         other,
-                        owner == null ? null : new OwnerGrant(owner.profile().with(other), owner.hasShare()),
+                        owners,
                         slots);
     }
 

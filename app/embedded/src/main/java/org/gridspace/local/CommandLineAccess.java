@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.annotation.Internal;
 import org.gridspace.grid.LocalOptions;
+import org.gridspace.grid.launch.LaunchSettings;
+import org.gridspace.grid.launch.LaunchSettings.Key;
 import org.jspecify.annotations.Nullable;
 
 /** The access that the command line gives to the tasks of every grid that its program starts. Thread-safe. */
@@ -17,6 +19,7 @@ public final class CommandLineAccess {
     private final boolean isUnconfined;
     private final boolean hasPrograms;
     private volatile boolean wasUsed;
+    private volatile Runnable onLocalGrid = () -> {};
 
     private CommandLineAccess(List<Path> read, List<Path> write, boolean isUnconfined, boolean hasPrograms) {
         this.read = List.copyOf(read);
@@ -38,12 +41,29 @@ public final class CommandLineAccess {
         return !wasUsed && (isUnconfined || hasPrograms || !read.isEmpty() || !write.isEmpty());
     }
 
+    /** Sets an action that runs when the program starts a grid on this machine. */
+    public void onLocalGrid(Runnable action) {
+        onLocalGrid = action;
+    }
+
+    static LaunchSettings addTo(LaunchSettings settings) {
+        CommandLineAccess access = current;
+        if (access == null || settings.has(Key.POLICY)) {
+            return settings;
+        }
+        access.wasUsed = true;
+        LaunchSettings more = settings.plus(Key.READ, access.read).plus(Key.WRITE, access.write);
+        more = access.isUnconfined ? more.with(Key.UNCONFINED, true) : more;
+        return access.hasPrograms ? more.with(Key.PROGRAMS, true) : more;
+    }
+
     static LocalOptions addTo(LocalOptions options) {
         CommandLineAccess access = current;
         if (access == null) {
             return options;
         }
         access.wasUsed = true;
+        access.onLocalGrid.run();
         return new LocalOptions(
                 options.workers(),
                 options.memoryBytes(),

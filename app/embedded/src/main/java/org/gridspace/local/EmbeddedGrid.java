@@ -17,15 +17,24 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.ConsoleProvider;
 import org.gridspace.grid.ForwardingGrid;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.HostedGrid;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.grid.MasterWarmUp;
+import org.gridspace.grid.Workers;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.local.console.LocalConsole;
+import org.gridspace.local.launch.LaunchedWorkers;
+import org.gridspace.local.worker.GridWorkers;
+import org.gridspace.local.worker.SupervisedWorker;
+import org.gridspace.local.worker.TemporaryJarCopies;
+import org.gridspace.local.worker.WorkerClassArchive;
+import org.gridspace.local.worker.WorkerClassPath;
+import org.gridspace.local.worker.WorkerCommandLine;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -33,8 +42,8 @@ import org.gridspace.server.transaction.ParticipantAddressStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A complete grid owned by this process. The space runs in this process, and one worker process runs the tasks. Each
- * slot of the worker uses a separate sandbox process.
+ * A complete grid owned by this process. The space runs in this process, and the tasks in one worker process, or in
+ * {@linkplain #launch launched} ones. Each slot of a worker uses a separate sandbox process.
  *
  * <p>The grid is bound to the loopback interface, and admits only the Unix user of this process. It has no tracker until {@link #uri} or {@link #network} is called.
  * If the worker process dies, it is replaced. Closing the grid stops all of its parts, except that a {@link LocalConsole}
@@ -47,9 +56,8 @@ public final class EmbeddedGrid extends ForwardingGrid {
     private static final String SPACE = "local";
 
     private final Identity identity;
-    private final TaskDiagnostics diagnostics;
-    private final TemporaryJarCopies jars;
-    private final SupervisedWorker worker;
+    private final List<AutoCloseable> files;
+    private final GridWorkers worker;
     private final SpaceServer space;
     private final HostedGrid grid;
     private final LocalConsole console;
@@ -58,21 +66,14 @@ public final class EmbeddedGrid extends ForwardingGrid {
     private boolean closed;
 
     private EmbeddedGrid(
-            Identity identity,
-            TaskDiagnostics diagnostics,
-            TemporaryJarCopies jars,
-            SupervisedWorker worker,
-            SpaceServer space,
-            HostedGrid grid,
-            LocalConsole console) {
-        super(grid);
+            Identity identity, GridWorkers worker, OpenSpace open, LocalConsole console, List<AutoCloseable> files) {
+        super(open.grid());
         this.identity = identity;
-        this.jars = jars;
-        this.diagnostics = diagnostics;
         this.worker = worker;
-        this.space = space;
-        this.grid = grid;
+        this.space = open.server();
+        this.grid = open.grid();
         this.console = console;
+        this.files = files;
     }
 
     /**
@@ -100,10 +101,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
             LocalOptions options = diagnostics.prepare(CommandLineAccess.addTo(wanted));
             // The space, the worker process and the master's own code each take a while to load, so they do it in
             // parallel.
-            CompletableFuture<SpaceServer> starting = CompletableFuture.supplyAsync(
-                    () -> startSpace(identity), task -> DaemonThreads.start("gridspace-local-start", task));
-            AutoCloseable stopSpace = () -> starting.thenAccept(SpaceServer::close);
-            started.register(stopSpace);
+            CompletableFuture<SpaceServer> space = startSpace(identity, UUID.randomUUID(), started);
             TemporaryJarCopies jars = started.register(new TemporaryJarCopies());
             List<Path> classPath = WorkerClassPath.find(jars);
             WorkerClassArchive archive =
@@ -112,35 +110,89 @@ public final class EmbeddedGrid extends ForwardingGrid {
             SupervisedWorker worker =
                     started.register(new SupervisedWorker(WorkerCommandLine.of(options, classPath), secret, archive));
             worker.start();
-            MasterWarmUp.start();
-            SpaceServer space = starting.join();
-            worker.serve(space.address());
-            HostedGrid grid = started.register(
-                    HostedGrid.withWorkers(new RemoteSpace(space.address(), null, identity), secret, worker::members));
-            console.open(space.address(), identity, worker::members);
-            started.commit();
-            worker.ready().exceptionally(failure -> {
-                grid.breakOff(noWorker(failure));
-                return "";
-            });
-            return new EmbeddedGrid(identity, diagnostics, jars, worker, space, grid, console);
-        } catch (IOException e) {
+            return new EmbeddedGrid(
+                    identity,
+                    worker,
+                    open(space, identity, secret, worker, console, started),
+                    console,
+                    List.of(diagnostics, jars));
+        } catch (IOException | CompletionException e) {
             throw cannotStart(e);
-        } catch (CompletionException e) {
-            throw cannotStart(Objects.requireNonNullElse(e.getCause(), e));
         }
     }
 
-    private static GridUnavailable cannotStart(Throwable cause) {
+    /**
+     * Starts an embedded grid whose workers run on other machines. It never uses this user's credentials or lasting secret there.
+     *
+     * @throws GridUnavailable if the grid cannot be started
+     */
+    public static EmbeddedGrid launch(List<Workers> groups) {
+        LocalConsole console = LocalConsole.ifRequested(ConsoleProvider.NO_PORT);
+        Identity identity = Identity.ANONYMOUS;
+        try (var started = new StartupRollback()) {
+            OwnerSecret secret = OwnerSecret.loadOrGenerate(identity);
+            UUID id = secret.newLaunchId();
+            CompletableFuture<SpaceServer> space = startSpace(identity, id, started);
+            GridWorkers workers = started.register(LaunchedWorkers.start(
+                    groups.stream()
+                            .map(Workers::settings)
+                            .map(CommandLineAccess::addTo)
+                            .toList(),
+                    id,
+                    secret.forLaunch(id).orElseThrow()));
+            return new EmbeddedGrid(
+                    identity, workers, open(space, identity, secret, workers, console, started), console, List.of());
+        } catch (IOException | CompletionException e) {
+            throw cannotStart(e);
+        }
+    }
+
+    /** A space, and this program's connection to it. */
+    private record OpenSpace(SpaceServer server, HostedGrid grid) {}
+
+    /** Connects the workers, this program and the console to the space, which completes the start. */
+    private static OpenSpace open(
+            CompletableFuture<SpaceServer> starting,
+            Identity identity,
+            OwnerSecret secret,
+            GridWorkers workers,
+            LocalConsole console,
+            StartupRollback started) {
+        MasterWarmUp.start();
+        SpaceServer space = starting.join();
+        workers.serve(space);
+        HostedGrid grid = started.register(
+                HostedGrid.withWorkers(new RemoteSpace(space.address(), null, identity), secret, workers::members));
+        console.open(space.address(), identity, workers::members);
+        started.commit();
+        workers.ready().exceptionally(failure -> {
+            grid.breakOff(noWorker(failure));
+            return null;
+        });
+        return new OpenSpace(space, grid);
+    }
+
+    private static GridUnavailable cannotStart(Exception failure) {
+        Throwable cause = failure instanceof CompletionException
+                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                : failure;
         return new GridUnavailable("cannot start the embedded grid: " + cause.getMessage(), cause);
     }
 
-    private static SpaceServer startSpace(Identity identity) {
+    private static CompletableFuture<SpaceServer> startSpace(Identity identity, UUID id, StartupRollback started) {
+        CompletableFuture<SpaceServer> starting = CompletableFuture.supplyAsync(
+                () -> startSpace(identity, id), task -> DaemonThreads.start("gridspace-local-start", task));
+        AutoCloseable stop = () -> starting.thenAccept(SpaceServer::close);
+        started.register(stop);
+        return starting;
+    }
+
+    private static SpaceServer startSpace(Identity identity, UUID id) {
         var config = new SpaceServerConfig(
                 SPACE,
                 GridNetwork.LOOPBACK,
                 0,
-                UUID.randomUUID(),
+                id,
                 ConnectionLimits.standard(),
                 false,
                 null,
@@ -205,8 +257,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
      * its death and its replacement.
      */
     public List<ProcessHandle> workers() {
-        ProcessHandle process = worker.handle();
-        return process != null && process.isAlive() ? List.of(process) : List.of();
+        return worker.processes();
     }
 
     /** Returns the worker's description, such as its sandbox level, or empty while it is starting or being replaced. */
@@ -228,7 +279,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
     }
 
     private static GridUnavailable noWorker(Throwable failure) {
-        return new GridUnavailable("cannot start any worker process on this machine: " + failure.getMessage(), failure);
+        return new GridUnavailable(String.valueOf(failure.getMessage()), failure);
     }
 
     @Override
@@ -240,18 +291,14 @@ public final class EmbeddedGrid extends ForwardingGrid {
             closed = true;
         }
         console.closeWith(this::stopSpace);
-        try {
-            diagnostics.close();
-        } catch (IOException e) {
-            LOG.log(Level.WARNING, "Cannot move the flight recordings to their place: " + e);
-        }
-        try {
-            jars.close();
-        } catch (IOException e) {
-            LOG.log(
-                    Level.DEBUG,
-                    "cannot delete the temporary jar copies; they will be deleted when this process exits",
-                    e);
+        for (AutoCloseable each : files) {
+            try {
+                each.close();
+            } catch (Exception e) {
+                LOG.log(
+                        each instanceof TaskDiagnostics ? Level.WARNING : Level.DEBUG,
+                        "Cannot move or delete the grid's temporary files: " + e);
+            }
         }
     }
 

@@ -1,11 +1,13 @@
 package org.gridspace.local;
 
+import java.util.List;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.LocalGridProvider;
 import org.gridspace.grid.LocalOptions;
+import org.gridspace.grid.Workers;
 import org.gridspace.local.inprocess.InProcessGrid;
 
-/** Implements {@code Grid.local} and {@code Grid.inProcess}, which find this class as a service provider. */
+/** Implements {@code Grid.local}, {@code Grid.launch} and {@code Grid.inProcess}, which find this class as a service provider. */
 public final class LocalGrid implements LocalGridProvider {
     @Override
     public Grid start(int workers) {
@@ -17,6 +19,12 @@ public final class LocalGrid implements LocalGridProvider {
     public Grid start(LocalOptions options) {
         DefaultLogLevel.applyUnlessConfigured();
         return EmbeddedGrid.start(options);
+    }
+
+    @Override
+    public Grid launch(List<Workers> workers) {
+        DefaultLogLevel.applyUnlessConfigured();
+        return EmbeddedGrid.launch(workers);
     }
 
     @Override

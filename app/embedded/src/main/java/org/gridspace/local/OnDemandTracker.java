@@ -4,8 +4,12 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
@@ -19,10 +23,9 @@ import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a tracker through which other programs and tools can find the space and the worker of an embedded grid. The grid
+ * Runs a tracker through which other programs and tools can find the space and the workers of an embedded grid. The grid
  * itself needs no tracker, so the tracker is started only when its address is requested. Its identity is private, so
  * it admits only this user and uses no multicast. Thread-safe.
  */
@@ -33,8 +36,8 @@ final class OnDemandTracker implements AutoCloseable {
     private final TrackerServer tracker;
     private final GridNetwork network;
     private final SpaceHost host;
-    private @Nullable GridMember worker; // guarded by this, as are the next two fields
-    private @Nullable UUID workerId;
+    private final Map<UUID, GridMember> listed = new HashMap<>(); // guarded by this, as are the next two fields
+    private List<MemberInfo> previous = List.of();
     private boolean closed;
 
     private OnDemandTracker(TrackerServer tracker, GridNetwork network, SpaceHost host) {
@@ -66,29 +69,29 @@ final class OnDemandTracker implements AutoCloseable {
         return tracker.address();
     }
 
-    /** Lists the given workers, which are one or none, in place of the previous one. */
+    /** Lists the given workers in place of the previous ones. */
     synchronized void list(List<MemberInfo> workers) {
-        MemberInfo now = workers.isEmpty() || closed ? null : workers.get(0);
-        if (worker != null && (now == null || !now.id().equals(workerId))) {
-            worker.close();
-            worker = null;
-        }
-        if (now != null) {
-            var proxy = new WorkerProxy(now.id(), now.address());
-            workerId = now.id();
-            if (worker == null) {
-                worker = GridMember.join(network, now, proxy);
-            } else {
-                worker.replace(now, proxy, Map.of());
+        List<MemberInfo> now = closed ? List.of() : workers;
+        Set<UUID> gone = new HashSet<>(listed.keySet());
+        for (MemberInfo worker : now) {
+            gone.remove(worker.id());
+            var proxy = new WorkerProxy(worker.id(), worker.address());
+            GridMember member = listed.get(worker.id());
+            if (member == null) {
+                listed.put(worker.id(), GridMember.join(network, worker, proxy));
+            } else if (!previous.contains(worker)) {
+                member.replace(worker, proxy, Map.of());
             }
         }
+        gone.forEach(id -> Objects.requireNonNull(listed.remove(id)).close());
+        previous = now;
     }
 
-    /** Waits a few seconds at most until the tracker lists the space, and the worker if it is ready. */
+    /** Waits a few seconds at most until the tracker lists the space, and a worker if one is ready. */
     synchronized void awaitRegistered() {
         try {
-            if (host.awaitRegistered(REGISTRATION_TIMEOUT) && worker != null) {
-                worker.awaitRegistered(REGISTRATION_TIMEOUT);
+            if (host.awaitRegistered(REGISTRATION_TIMEOUT) && !listed.isEmpty()) {
+                listed.values().iterator().next().awaitRegistered(REGISTRATION_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the registration continues in the background

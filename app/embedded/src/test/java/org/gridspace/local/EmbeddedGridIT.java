@@ -30,6 +30,8 @@ import org.gridspace.grid.GridFuture;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.local.worker.TemporaryJarCopies;
+import org.gridspace.local.worker.WorkerClassPath;
 import org.junit.jupiter.api.Test;
 
 class EmbeddedGridIT {

@@ -23,6 +23,7 @@ import org.gridspace.grid.LocalOptions;
 import org.gridspace.local.programs.ClosedFolder;
 import org.gridspace.local.programs.Everyday;
 import org.gridspace.local.programs.Isolation;
+import org.gridspace.local.worker.SupervisedWorker;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

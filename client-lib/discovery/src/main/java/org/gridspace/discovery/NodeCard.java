@@ -3,6 +3,7 @@ package org.gridspace.discovery;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.common.MachineName;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.PrivateFiles;
 import org.gridspace.disk.UserFolder;
@@ -45,6 +47,7 @@ public record NodeCard(
     public static final String ATTRIBUTE = "node";
 
     private static final String CARD = "card";
+    private static final String MACHINE = "machine";
     private static final String GROUP = "group.";
     private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -79,9 +82,43 @@ public record NodeCard(
 
     private static boolean isRunning(Path home) {
         try {
-            return ExclusiveFileLock.isLocked(claimIn(home));
+            return ExclusiveFileLock.isLocked(claimIn(home)) && !belongsToAnotherMachine(home);
         } catch (IOException | SecurityException e) {
             return false;
+        }
+    }
+
+    /** Records that the node in a directory runs on this machine. */
+    public static void recordMachine(Path home) throws IOException {
+        PrivateFiles.replace(
+                folderIn(home).resolve(MACHINE),
+                (MachineName.read() + "\n" + loopbackId() + "\n").getBytes(StandardCharsets.UTF_8),
+                "rw-r--r--");
+    }
+
+    /**
+     * Returns whether a directory in a shared home folder is that of another machine's node. A machine can be renamed, so another name alone
+     * counts only if the folder is known to be shared.
+     */
+    public static boolean belongsToAnotherMachine(Path home) throws IOException {
+        Path file = folderIn(home).resolve(MACHINE);
+        List<String> recorded = Files.isReadable(file) ? Files.readAllLines(file) : List.of();
+        if (recorded.size() != 2
+                || recorded.get(0).equals(MachineName.read())
+                || recorded.get(1).equals(loopbackId())) {
+            return false;
+        }
+        return ExclusiveFileLock.isLocked(claimIn(home))
+                || Files.isDirectory(UserFolder.machineDirectory().resolveSibling(""));
+    }
+
+    /** Returns a value that only processes with the same loopback interface share. It is empty except on Linux. */
+    private static String loopbackId() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip()
+                    + Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
+        } catch (IOException | SecurityException e) {
+            return "";
         }
     }
 

@@ -89,7 +89,7 @@ final class ConnectedGrid implements HostedGrid {
                         : new WorkerAvailabilityMonitor(
                                 workers,
                                 secret == null ? JobEntry.NOBODY : secret.owner(),
-                                shippingMode == ProgramTravel.LOCAL),
+                                shippingMode.hasOwnWorkers()),
                 shippingMode,
                 new UploadedClassPathCache(),
                 JobTasks.newMemoryLimit());
@@ -186,12 +186,16 @@ final class ConnectedGrid implements HostedGrid {
             ProgramTravel travel) {
         try {
             SpaceClient client = space.client();
+            OwnerSecret own = secrets.apply(client.identity());
+            OwnerSecret launched = own == null
+                    ? null
+                    : own.forLaunch(space.address().spaceId()).orElse(null);
             return new ConnectedGrid(
                     new CurrentSpace(space, client, finder),
-                    secrets.apply(client.identity()),
+                    launched == null ? own : launched,
                     (code, program) -> {},
                     workers,
-                    travel);
+                    launched == null ? travel : ProgramTravel.LAUNCHED);
         } catch (RemoteException e) {
             throw new GridUnavailable(
                     "the space was found but cannot be reached: " + e.getMessage() + "; run `gridspace doctor`", e);

@@ -1,6 +1,7 @@
 package org.gridspace.grid;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
@@ -155,6 +156,22 @@ public interface Grid extends AutoCloseable {
      */
     static Grid local(LocalOptions options) {
         return LocalGridProvider.find("Grid.local").start(options);
+    }
+
+    /**
+     * Starts a grid with a space in this process, and workers on other machines. Tasks can be submitted at once. A machine that fails is
+     * reported in one warning and tried again, and a worker that is lost is replaced. If no worker can be started, tasks fail with a
+     * {@link GridUnavailable} that gives the reason. The workers exit when the grid is closed or this process ends.
+     *
+     * @param workers the workers to start; at least one group
+     * @return the started grid
+     * @throws GridUnavailable if gridspace-local is not on the class path, or the grid fails to start
+     */
+    static Grid launch(Workers... workers) {
+        if (workers.length == 0) {
+            throw new IllegalArgumentException("Grid.launch needs workers, such as Workers.ssh(\"host\")");
+        }
+        return LocalGridProvider.find("Grid.launch").launch(List.of(workers));
     }
 
     /**

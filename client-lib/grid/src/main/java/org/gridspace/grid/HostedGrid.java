@@ -35,7 +35,7 @@ public interface HostedGrid extends Grid {
      * Returns the grid of the given space, whose workers report to this program instead of a tracker.
      *
      * @param space the space of the grid
-     * @param secret the secret that this program has given to the workers
+     * @param secret the secret that this program has given to the workers, or from which it has derived that of a launch
      * @param workers supplies the descriptions of the workers that are currently running
      * @return the connected grid
      * @throws GridUnavailable if the space cannot be reached

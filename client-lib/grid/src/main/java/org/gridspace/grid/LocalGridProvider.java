@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import java.util.List;
 import java.util.ServiceLoader;
 import org.gridspace.annotation.Internal;
 import org.gridspace.failure.GridUnavailable;
@@ -18,6 +19,12 @@ public interface LocalGridProvider {
     default Grid start(LocalOptions options) {
         throw new GridUnavailable("this version of gridspace-local does not support LocalOptions;"
                 + " upgrade it to the version of gridspace-client");
+    }
+
+    /** Implements {@link Grid#launch}. */
+    default Grid launch(List<Workers> workers) {
+        throw new GridUnavailable(
+                "this version of gridspace-local does not support Grid.launch; upgrade it to the version of gridspace-client");
     }
 
     /** Implements {@link Grid#inProcess}. */

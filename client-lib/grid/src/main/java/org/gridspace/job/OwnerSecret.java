@@ -3,6 +3,7 @@ package org.gridspace.job;
 import static org.gridspace.job.SymmetricKey.part;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -99,6 +101,26 @@ public final class OwnerSecret {
                     .log(System.Logger.Level.DEBUG, "Cannot load the owner secret; using a temporary one", e);
             return new OwnerSecret(randomBytes());
         }
+    }
+
+    /** Returns a new ID for the space of launched workers. Its second half authenticates its first. */
+    public UUID newLaunchId() {
+        return launchId(new SecureRandom().nextLong());
+    }
+
+    private UUID launchId(long nonce) {
+        return new UUID(
+                nonce, ByteBuffer.wrap(key.mac("launch id", part(nonce))).getLong());
+    }
+
+    /**
+     * Returns the secret of the workers of a space, if its ID comes from {@link #newLaunchId}. All programs of this user can derive
+     * that secret, and it is worthless for any other grid.
+     */
+    public Optional<OwnerSecret> forLaunch(UUID space) {
+        return space.equals(launchId(space.getMostSignificantBits()))
+                ? Optional.of(new OwnerSecret(key.mac("launch", id(space))))
+                : Optional.empty();
     }
 
     /** Returns the secret that {@link #encode} has encoded. */

@@ -6,10 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
+import org.gridspace.common.MachineName;
 import org.jspecify.annotations.Nullable;
 
 /** Locates the user's home directory and the directories in which Gridspace stores data and caches. */
 public final class UserFolder {
+    private static final String MACHINES = "machines";
+
     private UserFolder() {}
 
     /**
@@ -55,11 +58,29 @@ public final class UserFolder {
 
     /**
      * Returns the directory for this user's Gridspace data: {@code -Dgridspace.home} or {@code GRIDSPACE_DIR} if set,
-     * otherwise {@code ~/.gridspace}.
+     * otherwise the {@link #machineDirectory} if it exists, and else {@code ~/.gridspace}.
      */
     public static Path gridspaceDirectory() {
         String configuredPath = configuredPath();
-        return (configuredPath != null ? Path.of(configuredPath) : base().resolve(".gridspace")).toAbsolutePath();
+        if (configuredPath != null) {
+            return Path.of(configuredPath).toAbsolutePath();
+        }
+        Path usual = base().resolve(".gridspace").toAbsolutePath();
+        try {
+            return Files.isDirectory(usual.resolve(MACHINES)) && Files.isDirectory(machineDirectory())
+                    ? machineDirectory()
+                    : usual;
+        } catch (SecurityException e) {
+            return usual;
+        }
+    }
+
+    /** Returns the place for this machine's own Gridspace data in a home directory that several machines share. */
+    public static Path machineDirectory() {
+        return base().resolve(".gridspace")
+                .resolve(MACHINES)
+                .resolve("on-" + MachineName.read().replaceAll("[^\\w.-]", "_"))
+                .toAbsolutePath();
     }
 
     /** Returns whether the user's data directory was set explicitly. If so, the machine-wide node is ignored. */

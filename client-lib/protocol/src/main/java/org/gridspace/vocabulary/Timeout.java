@@ -23,6 +23,9 @@ public enum Timeout {
     SANDBOX_SILENCE(25_000),
     /** The time for which a tracker may leave a call unanswered before the caller closes the connection. */
     TRACKER_SILENCE(10_000),
+    /** The time for which a launched worker may be silent before it is replaced. The worker waits twice as long for its program. */
+    LAUNCH_SILENCE(60_000),
+
     /** The time for which a node waits before it retries a service that could not start. */
     NODE_RETRY(30_000);
 

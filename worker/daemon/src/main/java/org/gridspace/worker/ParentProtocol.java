@@ -21,6 +21,9 @@ import org.gridspace.job.OwnerSecret;
  * worker prints its description whenever that changes. A line consists of a keyword and form-encoded words. Stateless.
  */
 public final class ParentProtocol {
+    /** Starts a line with a warning for the user. */
+    public static final String NOTICE = "NOTICE ";
+
     private static final String SECRET = "SECRET ";
     private static final String SPACE = "SPACE ";
     private static final String MEMBER = "MEMBER ";

@@ -4,14 +4,16 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 import org.gridspace.child.image.Jdk;
+import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxLevel;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a worker's tasks in the processes of a sandbox. Thread-safe. */
-record SandboxRuntime(Sandbox sandbox) implements TaskRuntime {
+record SandboxRuntime(Sandbox sandbox, @Nullable ChunkExchange peers) implements TaskRuntime {
     @Override
     public TaskRunnerProvider runners(WorkerConfig config, IntSupplier places, Executor threads) {
-        return new JobProcessPool(sandbox, places, config.newChunkExchange(), threads);
+        return new JobProcessPool(sandbox, places, peers, threads);
     }
 
     @Override

@@ -12,7 +12,6 @@ import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
-import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.sandbox.MachineMemory;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.jspecify.annotations.Nullable;
@@ -203,6 +202,11 @@ public record WorkerConfig(
                 confinement);
     }
 
+    /** Returns a copy whose memory limit does not reduce the number of slots. */
+    public WorkerConfig withMemoryForAllSlots() {
+        return withMemory(memory * slots);
+    }
+
     /** Returns a copy for a worker that serves only the program that starts it. */
     public WorkerConfig forOneProgram(OwnerSecret its) {
         return new WorkerConfig(
@@ -266,12 +270,6 @@ public record WorkerConfig(
      */
     public boolean alone() {
         return programSecret != null;
-    }
-
-    /** Creates the worker's link to other workers, or returns null if the worker serves only one program. */
-    @Nullable
-    ChunkExchange newChunkExchange() {
-        return alone() ? null : new ChunkExchange(network, lending.uploads());
     }
 
     /** Returns the secret by which the worker recognizes its owner's tasks. */

@@ -219,6 +219,12 @@ final class WorkerCore {
         giveBackIfSuspended();
     }
 
+    /** Implements {@link WorkerNode#retire}. */
+    void retire() {
+        line.close().forEach(LeasedTask::release);
+        refill();
+    }
+
     private void giveBackIfSuspended() {
         if (line.isSuspended() && (line.size() > 0 || runners.mayHaveUsed())) {
             line.leasedTasks().forEach(task -> task.stop(LeasedTask.StopReason.WORKER_ENDS));

@@ -15,7 +15,7 @@ import java.util.logging.Logger;
  * and starts with its level, so that the parent process can copy it into its own log. {@code -Dgridspace.log.level}
  * sets the log level. Has no state apart from the JDK's logging configuration.
  */
-final class WorkerLogFormatter extends Formatter {
+public final class WorkerLogFormatter extends Formatter {
     private static final String LEVEL = "gridspace.log.level";
     private static final Logger GRIDSPACE_LOGGER =
             Logger.getLogger("org.gridspace"); // a strong reference keeps its level
@@ -23,7 +23,7 @@ final class WorkerLogFormatter extends Formatter {
     WorkerLogFormatter() {}
 
     /** Configures logging, unless the process was started with a {@code java.util.logging} configuration. */
-    static void setUp() {
+    public static void setUp() {
         boolean configured = System.getProperty("java.util.logging.config.file") != null
                 || System.getProperty("java.util.logging.config.class") != null
                 || System.getProperty("java.util.logging.manager") != null;

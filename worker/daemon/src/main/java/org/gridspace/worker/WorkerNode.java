@@ -39,6 +39,7 @@ import org.gridspace.policy.SandboxProfile;
 import org.gridspace.vocabulary.HostPort;
 import org.gridspace.worker.idle.IdleMonitor;
 import org.gridspace.worker.idle.RunConditions;
+import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.sandbox.OwnerAllowance;
 import org.gridspace.worker.sandbox.ProcessPriority;
 import org.gridspace.worker.sandbox.Sandbox;
@@ -163,11 +164,20 @@ public final class WorkerNode implements AutoCloseable {
      * Like {@link #start(WorkerConfig)}, but the worker starts {@linkplain #pause paused} if {@code isPaused} is true.
      */
     public static WorkerNode start(WorkerConfig config, boolean isPaused) throws PolicyProblem, IOException {
-        return start(config, isPaused, worker -> new TrackerPresence(config.network(), worker));
+        var peers = new ChunkExchange(config.network(), config.lending().uploads());
+        return start(
+                config,
+                isPaused,
+                config.alone() ? null : peers,
+                worker -> new TrackerPresence(config.network(), worker));
     }
 
     /** Starts a worker that joins its grid through {@code join}, which receives the worker's first description. */
-    static WorkerNode start(WorkerConfig config, boolean isPaused, Function<MemberInfo, WorkerPresence> join)
+    static WorkerNode start(
+            WorkerConfig config,
+            boolean isPaused,
+            @Nullable ChunkExchange peers,
+            Function<MemberInfo, WorkerPresence> join)
             throws PolicyProblem, IOException {
         SandboxProfile profile = config.profile();
         RunConditions conditions = config.lending().conditions();
@@ -188,7 +198,7 @@ public final class WorkerNode implements AutoCloseable {
         WorkerNode node;
         try {
             node = new WorkerNode(
-                    limitSlotsToMemory(config, sandbox), profile, new SandboxRuntime(sandbox), watch, join);
+                    limitSlotsToMemory(config, sandbox), profile, new SandboxRuntime(sandbox, peers), watch, join);
         } catch (RuntimeException e) {
             sandbox.close();
             throw e;
@@ -283,6 +293,11 @@ public final class WorkerNode implements AutoCloseable {
             sandbox.keepSpares(!is);
             updateSuspension();
         }
+    }
+
+    /** Lets the running tasks finish, and accepts no further ones. Does not block. */
+    public void retire() {
+        core.retire();
     }
 
     private void updateSuspension() {

@@ -23,7 +23,6 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.DurationParser;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
-import org.gridspace.disk.Os;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.policy.Confinement;
 import org.gridspace.policy.PolicyLocator;
@@ -84,7 +83,7 @@ public final class WorkerProcess {
         WorkerNode node;
         try {
             node = config.alone()
-                    ? WorkerNode.start(config, false, worker -> new EmbeddedWorkerPresence(out, space, worker))
+                    ? new ProgramWorker(out::println, space).start(config, null, arguments.missingFileNotice())
                     : WorkerNode.start(config);
         } catch (PolicyProblem e) {
             err.println(e.getMessage());
@@ -92,9 +91,6 @@ public final class WorkerProcess {
         } catch (IOException | RuntimeException e) {
             err.println(e.getMessage() == null ? e.toString() : e.getMessage());
             return 1;
-        }
-        if (config.alone()) {
-            printNotices(node, config, arguments.missingFileNotice(), out);
         }
         var over = new CountDownLatch(1);
         Runtime.getRuntime()
@@ -115,24 +111,6 @@ public final class WorkerProcess {
         out.flush();
         over.await();
         return 0;
-    }
-
-    private static void printNotices(
-            WorkerNode node, WorkerConfig config, @Nullable String missingFile, PrintStream out) {
-        if (missingFile != null) {
-            node.onMissingFile(() -> out.println("NOTICE " + missingFile));
-        }
-        if (node.sandboxLevel() == SandboxLevel.OS && config.rights() != null) {
-            out.println(
-                    "NOTICE With the option network, tasks can connect to every TCP address and port that this machine can reach,"
-                            + " although only the named hosts can be looked up by name. Files and programs stay closed");
-        } else if (Os.isLinux()
-                && node.sandboxLevel() != SandboxLevel.FULL
-                && config.confinement() != Confinement.NONE) {
-            out.println("NOTICE Tasks run at sandbox level " + node.sandboxLevel() + " instead of full"
-                    + (node.sandboxLevel().isolated() ? "" : ", so they are not isolated from this machine") + ": "
-                    + String.join("; ", node.missing()));
-        }
     }
 
     /** Passes on the space that the parent process names, and exits at the end of the input. */
@@ -193,8 +171,8 @@ public final class WorkerProcess {
             config = hold == null ? config : config.withHold(hold);
             if (memory != null) {
                 config = config.withMemory(memory);
-            } else if (alone) { // The program has chosen the number of slots, so the memory limit must not reduce it.
-                config = config.withMemory(config.memory() * config.slots());
+            } else if (alone) {
+                config = config.withMemoryForAllSlots();
             }
             config = rights == null ? config : config.withRights(rights);
             config = alone ? config.forOneProgram(readSecret(in)) : config;

@@ -19,7 +19,10 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.grid.ProgressBar;
+import org.gridspace.grid.Workers;
 import org.gridspace.job.JobNeeds;
+import org.gridspace.local.EmbeddedGrid;
+import org.gridspace.local.console.LocalConsole;
 import org.gridspace.local.inprocess.InProcessGrid;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,7 +38,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Run COMMAND with bash for each argument after :::, each line of the files after ::::, or each line of standard input. With several lists, run it for all combinations.",
             "In COMMAND, {} is the argument, {.} is without its extension, {/} its file name, {//} its folder, {/.} its file name without extension, {1} the argument from the first list, and {#} the number of the command.",
-            "Commands run on this machine unless --grid, --tracker or --space is given. The exit code is the number of failed commands, up to 101, or 255 after another error."
+            "Commands run on this machine unless --ssh, --slurm, --kubernetes, --launch-with, --grid, --tracker or --space is given. The exit code is the number of failed commands, up to 101, or 255 after another error."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class EachCommand extends BaseCommand {
@@ -55,6 +58,9 @@ public final class EachCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;
 
+    @Mixin
+    private LaunchOptions launch;
+
     @Parameters(
             arity = "0..*",
             paramLabel = "COMMAND",
@@ -63,6 +69,11 @@ public final class EachCommand extends BaseCommand {
 
     @Option(names = "--grid", description = "Run the commands on this machine's grid. Default: off.")
     private boolean isOnGrid;
+
+    @Option(
+            names = "--console",
+            description = "Print the address of a web console that shows the commands and workers. Default: off.")
+    private boolean console;
 
     @Option(
             names = "--space",
@@ -196,15 +207,21 @@ public final class EachCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        boolean isRemote = isOnGrid || space != null || network.isNamed();
+        boolean namesGrid = isOnGrid || space != null || network.isNamed();
+        Workers workers = launch.workers(namesGrid);
+        boolean isRemote = namesGrid || workers != null;
+        if (console) {
+            System.getProperties().putIfAbsent(LocalConsole.PROPERTY, "true");
+        }
         if (!isRemote) { // On a grid, warnings explain why commands wait.
             logErrorsOnly();
         }
         List<String> command =
                 words.stream().takeWhile(word -> !Inputs.isSeparator(word)).toList();
         if (!command.isEmpty() && command.get(0).matches("(?s)-.+")) {
-            throw UsageErrors.of("the option " + command.get(0).split("=", 2)[0]
-                    + " is not supported; `gridspace help each` lists those of GNU parallel that are");
+            throw UsageErrors.of("the option " + command.get(0).split("=", 2)[0] + " is not supported; "
+                    + (command.get(0).matches("-S.*|--sshlogin.*") ? "name the hosts with --ssh. " : "")
+                    + "`gridspace help each` lists those of GNU parallel that are");
         } else if (cores < 1 || attempts < 1) {
             throw UsageErrors.of("--cores and --retries require a number from 1");
         }
@@ -222,7 +239,7 @@ public final class EachCommand extends BaseCommand {
             Inputs inputs = inputs(words.subList(command.size(), words.size()), plan.jobs());
             try (var report = new Report(isTagged, isDryRun ? null : jobLog, isRemote ? "grid" : ":")) {
                 var run = new EachRun(plan, inputs, report);
-                return isDryRun ? run.print() : isRemote ? runOnGrid(run, command) : runHere(run, plan.jobs());
+                return isDryRun ? run.print() : isRemote ? runOnGrid(run, command, workers) : runHere(run, plan.jobs());
             }
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw UsageErrors.of(String.valueOf(e.getMessage()));
@@ -260,6 +277,9 @@ public final class EachCommand extends BaseCommand {
 
     /** Returns how many commands the grid can run now. Commands that waited in its queue would start after a halt. */
     private int slotsOfGrid() throws Exception {
+        if (launch.isGiven()) {
+            throw UsageErrors.of("--halt soon requires -j here, because the number of workers can change");
+        }
         try (GridLookup lookup = network.lookup(err())) {
             long slots = lookup.workers().stream()
                     .mapToLong(worker ->
@@ -302,7 +322,7 @@ public final class EachCommand extends BaseCommand {
         }
     }
 
-    private int runOnGrid(EachRun run, List<String> command) throws Exception {
+    private int runOnGrid(EachRun run, List<String> command, @Nullable Workers workers) throws Exception {
         JobOptions.Builder options = JobOptions.builder()
                 .slots(cores)
                 .env(variables.toArray(String[]::new))
@@ -313,6 +333,15 @@ public final class EachCommand extends BaseCommand {
         String name = command.isEmpty()
                 ? NAME
                 : NAME + "-" + command.get(0).strip().split("\\s", 2)[0].replaceAll(".*/|[^\\w.-]", "");
+        if (workers != null) {
+            try (CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(
+                            EmbeddedGrid.launch(List.of(launch.hasPolicy() ? workers : workers.unconfined())));
+                    GridExecutor pool = own.get().executor(name, options.build())) {
+                int exitCode = run.run(pool, false, showsProgress || ProgressBar.isTerminal());
+                own.blockIfShuttingDown();
+                return exitCode;
+            }
+        }
         try (ProgramGridSelector selected = ProgramGridSelector.join("each", network, space, err());
                 Grid grid = Grid.connect(network.network(), selected.space());
                 GridExecutor pool = grid.executor(name, options.build())) {

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import javax.net.ssl.SSLException;
 import org.gridspace.console.node.NodeFiles;
+import org.gridspace.console.node.SharedHome;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.discovery.TrackerAddress;
@@ -56,6 +57,7 @@ public final class JoinCommand extends BaseCommand {
         TrackerAddress tracker =
                 UsageErrors.checking("HOST", TrackerAddress::parse).apply(host);
         JoinToken parsed = UsageErrors.validate(() -> JoinToken.parse(token));
+        SharedHome.separate(err());
         CredentialsDirectory folder = further == null
                 ? LocalCredentials.requireEmptyFolder()
                 : LocalCredentials.requireEmptyFolder(new NodeFiles(UserFolder.gridspaceDirectory())

@@ -13,6 +13,7 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.console.node.Node;
 import org.gridspace.console.node.NodeFiles;
 import org.gridspace.console.node.NodeLock;
+import org.gridspace.console.node.SharedHome;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.FatalErrorHandler;
 import org.gridspace.discovery.LocalHttp;
@@ -70,6 +71,9 @@ public final class NodeCommand extends BaseCommand {
     @SuppressWarnings("try") // the file lock is only held, never referenced
     public Integer call() throws Exception {
         options.toConfig();
+        if (!checkOnly) {
+            SharedHome.separate(err());
+        }
         var files = new NodeFiles(UserFolder.gridspaceDirectory());
         var source = new NodeSettingsFile(
                 settings == null ? files.settings() : settings.toAbsolutePath(),

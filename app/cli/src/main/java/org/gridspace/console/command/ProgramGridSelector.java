@@ -3,10 +3,13 @@ package org.gridspace.console.command;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.Workers;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.local.EmbeddedGrid;
@@ -40,6 +43,18 @@ final class ProgramGridSelector implements AutoCloseable {
     static ProgramGridSelector join(String command, LookupOptions network, @Nullable String space, PrintWriter err)
             throws Exception {
         return join(command, network.lookup(err), network, space, err);
+    }
+
+    /** Starts a grid with workers on other machines. If none can be started, the process exits, because no program on that grid can finish. */
+    static ProgramGridSelector launch(String command, Workers workers, PrintWriter err) {
+        CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(EmbeddedGrid.launch(List.of(workers)));
+        own.get().ready().exceptionally(failure -> {
+            err.println("gridspace " + command + ": no worker could be started");
+            err.flush();
+            DaemonThreads.start("gridspace-exit", () -> System.exit(ExitCode.UNREACHABLE.number()));
+            return null;
+        });
+        return new ProgramGridSelector("local", own.get().uri(), own, ProgramConsole.NONE);
     }
 
     /** Joins a grid without naming a space, or starts a local grid with two workers if no tracker responds. */

@@ -15,6 +15,8 @@ import org.gridspace.examples.Example;
 import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.ConsoleProvider;
 import org.gridspace.grid.Grid;
+import org.gridspace.grid.Workers;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.local.CommandLineAccess;
 import org.gridspace.local.console.ConsoleStay;
 import org.gridspace.local.console.LocalConsole;
@@ -43,8 +45,8 @@ import picocli.CommandLine.Parameters;
                     + " Grid.connect(System.getProperty(\"gridspace.uri\")). That property refers to the"
                     + " grid given by --tracker or found on this network. If no grid is found, a"
                     + " temporary grid with two workers is started on this machine.",
-            "The options --console, --read, --write, --programs and --unconfined count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before"
-                    + " program arguments that look like these options."
+            "With --ssh, --slurm, --kubernetes or --launch-with, Grid.connect() gets a temporary grid whose workers run on other machines.",
+            "The options --console, --read, --write, --programs and --unconfined, and those that start workers, count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before program arguments that look like these options."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class RunCommand extends BaseCommand implements ExampleRunningCommand {
@@ -88,40 +90,17 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
                     + " after the program has ended until Enter is pressed. Default: off.")
     private boolean console;
 
-    @Option(
-            names = "--read",
-            paramLabel = "DIR",
-            preprocessor = BeforeProgramOnly.class,
-            description =
-                    "Let the tasks of a grid that the program starts read this folder or file. May be repeated. Default: only the working directory.")
-    private List<Path> read = new ArrayList<>();
+    @Mixin
+    private AccessOptions accessOptions;
 
-    @Option(
-            names = "--write",
-            paramLabel = "DIR",
-            preprocessor = BeforeProgramOnly.class,
-            description =
-                    "Let those tasks read and change this folder or file. A missing folder is created. May be repeated. Default: none.")
-    private List<Path> write = new ArrayList<>();
-
-    @Option(
-            names = "--programs",
-            preprocessor = BeforeProgramOnly.class,
-            description = "Let those tasks start programs inside their sandbox. Default: off.")
-    private boolean programs;
-
-    @Option(
-            names = "--unconfined",
-            preprocessor = BeforeProgramOnly.class,
-            description =
-                    "Run those tasks without a sandbox, with your files, environment, network and programs. Default: off.")
-    private boolean unconfined;
+    @Mixin
+    private LaunchOptions launch;
 
     /** Leaves an option after the name of a user's program to that program, as earlier releases did. */
     static final class BeforeProgramOnly implements IParameterPreprocessor {
         @Override
         public boolean preprocess(Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
-            String program = ((RunCommand) command.userObject()).program;
+            String program = command.userObject() instanceof RunCommand run ? run.program : null;
             if (program == null || Example.find(program).isPresent()) {
                 return false;
             }
@@ -135,23 +114,29 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
     @Override
     public Integer call() throws Exception {
         if (!console && args.contains(ESCAPE + CONSOLE)) {
-            err().println("gridspace run: passing --console to the program; for a web console, put it before "
-                    + program);
-            err().flush();
+            warn("passing --console to the program; for a web console, put it before " + program);
+        } else if (!launch.isGiven()
+                && args.stream().anyMatch(argument -> argument.matches(ESCAPE + "--(ssh|slurm|kubernetes)(=.*)?"))) {
+            warn("passing all options after " + program + " to the program; to start workers, put "
+                    + LaunchOptions.NAMES + " before it");
         }
         args.replaceAll(argument -> argument.replace(ESCAPE, ""));
         if (UsageErrors.validate(LocalConsole::requestedPort) == ConsoleProvider.NO_PORT && console) {
             System.setProperty(LocalConsole.PROPERTY, "true"); // for the program's own call to Grid.local
         }
+        Workers workers = launch.workers(space != null || network.isNamed());
+        CommandLineAccess access = accessOptions.install(launch);
         if (detach) {
             return detach();
+        } else if (workers != null) {
+            access.onLocalGrid(
+                    () -> warn(
+                            "Grid.local runs tasks on this machine only; to use the other machines, call Grid.connect() instead"));
         }
-        CommandLineAccess access = CommandLineAccess.install(read, write, unconfined, programs);
-        int exitCode = run();
+        int exitCode = run(workers);
         if (exitCode == 0 && access.isUnused()) {
-            err().println(
-                            "gridspace run: --read, --write, --programs and --unconfined had no effect, because the program has started no grid of its own; on another grid, each worker's policy decides");
-            err().flush();
+            warn(
+                    "--read, --write, --programs and --unconfined had no effect, because the program has started no grid of its own; on another grid, each worker's policy decides");
         }
         return exitCode;
     }
@@ -178,23 +163,35 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         return ExitCode.DONE.number();
     }
 
-    private int run() throws Exception {
+    private void warn(String text) {
+        err().println("gridspace run: " + text);
+        err().flush();
+    }
+
+    private int run(@Nullable Workers workers) throws Exception {
         ClientNameProperty.setFromProgram(program);
         ConsoleStay.PROCESS.takeOver();
+        if (workers != null) { // the launched grid has none, and the program's own connections must match it
+            System.setProperty(ProcessCredentials.PROPERTY, "none");
+            ProcessCredentials.reset();
+        }
         GridNetwork grid = network.network();
         Path file = Path.of(program);
         if (program.endsWith(".jar") || program.endsWith(".java") || Files.isRegularFile(file)) {
-            return run(UserProgram.open(file, err()));
+            return run(UserProgram.open(file, err()), workers);
         }
         if (Files.isDirectory(file) && Example.find(program).isEmpty()) {
             throw UsageErrors.of(program + " is a directory; specify a jar or the source file with the main method"
                     + " (the other source files are found automatically)");
         }
         ExampleRunner example = ExampleRunner.of(program, args, spec());
-        try (ProgramGridSelector job = ProgramGridSelector.join("run", network, space, err())) {
+        try (ProgramGridSelector job = workers == null
+                ? ProgramGridSelector.join("run", network, space, err())
+                : ProgramGridSelector.launch("run", workers, err())) {
             try {
                 BackgroundRunRegistry.ofThisUser().registerCurrentProcess(program);
-                int exitCode = run(example, grid, job.space());
+                int exitCode =
+                        run(example, workers == null ? Grid.connect(grid, job.space()) : Grid.connect(job.uri()));
                 ConsoleStay.PROCESS.awaitEnter();
                 return exitCode;
             } catch (Exception e) {
@@ -204,20 +201,26 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         }
     }
 
-    private int run(UserProgram opened) throws Exception {
+    private int run(UserProgram opened, @Nullable Workers workers) throws Exception {
         boolean isNamed = space != null || network.isNamed();
         if (network.network().insecureNetwork()) {
             System.setProperty(ConnectOptions.INSECURE_NETWORK, "true"); // for the program's own call to Grid.connect
         }
-        try (LazyGridUriProperties property = LazyGridUriProperties.install(() -> isNamed
-                ? ProgramGridSelector.join("run", network, space, err())
-                : ProgramGridSelector.joinOrStart(network, err()))) {
+        try (LazyGridUriProperties property = LazyGridUriProperties.install(() -> workers != null
+                ? ProgramGridSelector.launch("run", workers, err())
+                : isNamed
+                        ? ProgramGridSelector.join("run", network, space, err())
+                        : ProgramGridSelector.joinOrStart(network, err()))) {
             if (isNamed) {
                 property.getProperty(LazyGridUriProperties.NAME); // connect now: a grid that was named must exist
             }
             BackgroundRunRegistry.ofThisUser()
                     .registerCurrentProcess(Path.of(program).getFileName().toString());
             int exitCode = opened.run(args);
+            if (workers != null && exitCode == 0 && !property.containsKey(LazyGridUriProperties.NAME)) {
+                warn(
+                        "no worker was started on another machine, because the program has not called Grid.connect() without an address");
+            }
             if (console && !ConsoleStay.PROCESS.wasUsed() && !property.containsKey(LazyGridUriProperties.NAME)) {
                 err().println(
                                 "gridspace run: --console had no effect, because the program has called neither Grid.local"
@@ -228,9 +231,9 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         }
     }
 
-    private int run(ExampleRunner example, GridNetwork network, String spaceName) throws Exception {
+    private int run(ExampleRunner example, Grid grid) throws Exception {
         PrintWriter out = out();
-        try (Grid grid = Grid.connect(network, spaceName)) {
+        try (grid) {
             boolean json = output.json();
             ExampleRunner.Result result = example.run(grid, json ? null : out, err());
             if (json) {

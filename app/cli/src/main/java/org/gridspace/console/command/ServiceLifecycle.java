@@ -2,6 +2,8 @@ package org.gridspace.console.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.gridspace.console.outcome.ExitCode;
 
 /**
@@ -33,9 +35,13 @@ final class ServiceLifecycle {
 
     /** Like {@link #serve(PrintWriter, String)}, but returns when the service has stopped gracefully. */
     static <E extends Exception> int serve(PrintWriter out, String ready, Termination<E> end)
-            throws InterruptedException, E {
+            throws IOException, InterruptedException, E {
         out.println("READY " + ready);
         out.flush();
+        String probed = System.getenv("GRIDSPACE_READY_FILE");
+        if (probed != null) {
+            Files.writeString(Path.of(probed), ready + "\n");
+        }
         end.await();
         return ExitCode.DONE.number();
     }

@@ -14,6 +14,7 @@ import picocli.CommandLine.Mixin;
 /** Implements {@code gridspace workers}, which lists the workers of a grid. */
 @Command(
         name = "workers",
+        subcommands = WorkersUpCommand.class,
         mixinStandardHelpOptions = true,
         header = "List the workers of a grid.",
         description = {

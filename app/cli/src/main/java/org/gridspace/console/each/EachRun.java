@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.GridExecutor;
@@ -251,7 +252,7 @@ public final class EachRun {
         notifyAll();
     }
 
-    /** Without the right to start programs, every other command would fail too. */
+    /** Without workers or the right to start programs, every other command would fail too. */
     private static String describe(@Nullable Throwable failure) {
         if (failure instanceof PolicyDenied
                 || failure instanceof SecurityException
@@ -264,6 +265,8 @@ public final class EachRun {
                     "a worker does not let your tasks start programs; start your workers with the bundled policy/programs.policy: "
                             + failure.getMessage(),
                     failure);
+        } else if (failure instanceof GridUnavailable) {
+            throw new IllegalStateException(failure.getMessage(), failure);
         }
         return failure instanceof TaskFailed ? String.valueOf(failure.getMessage()) : String.valueOf(failure);
     }

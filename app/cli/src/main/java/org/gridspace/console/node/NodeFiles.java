@@ -78,6 +78,7 @@ public record NodeFiles(Path home) {
         NodeLock claim = NodeLock.tryAcquire(home).orElse(null);
         if (claim != null) {
             NodeCard.remove(home);
+            NodeCard.recordMachine(home);
             Files.deleteIfExists(control());
             return claim;
         }

@@ -273,7 +273,7 @@ public final class SpaceServer implements AutoCloseable {
         return loop.registry().replicas();
     }
 
-    /** Reports the space's demand for workers whenever this replica is the leader. Replaces an earlier subscriber. */
+    /** Reports the space's demand for workers whenever this replica is the leader.  */
     public void watchDemand(DemandMonitor.Subscriber subscriber) {
         group.next().execute(() -> loop.service().watchDemand(subscriber));
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.keys.Member;
@@ -80,8 +81,8 @@ public final class SpaceService {
     private @Nullable Consumer<Completions.Adoption> adopter;
     private final List<Completions.Event> eventsWhileAttaching = new ArrayList<>();
     private boolean attaching;
-    private DemandMonitor.@Nullable Subscriber demandSubscriber;
-    private @Nullable DemandMonitor demand;
+    private final List<DemandMonitor.Subscriber> demandSubscribers = new ArrayList<>();
+    private DemandMonitor[] demand = {};
 
     private final SpaceAccessControl permits;
     private QuotaEnforcer quotas;
@@ -200,19 +201,18 @@ public final class SpaceService {
         redeliver();
     }
 
-    /** Reports the space's demand for workers whenever this replica serves clients. Replaces an earlier subscriber. */
+    /** Reports the space's demand for workers whenever this replica serves clients.  */
     public void watchDemand(DemandMonitor.Subscriber subscriber) {
-        demandSubscriber = subscriber;
+        demandSubscribers.add(subscriber);
         restartDemandMonitor(open);
     }
 
     private void restartDemandMonitor(boolean isWanted) {
-        if (demand != null) {
-            demand.close();
-        }
-        demand = isWanted && demandSubscriber != null
-                ? new DemandMonitor(engine, timer::schedule, () -> System.nanoTime() / 1_000_000, demandSubscriber)
-                : null;
+        Stream.of(demand).forEach(DemandMonitor::close);
+        demand = demandSubscribers.stream()
+                .filter(each -> isWanted)
+                .map(each -> new DemandMonitor(engine, timer::schedule, () -> System.nanoTime() / 1_000_000, each))
+                .toArray(DemandMonitor[]::new);
     }
 
     private void redeliver() {
@@ -459,8 +459,8 @@ public final class SpaceService {
         if (open) {
             arm();
         }
-        if (demand != null) {
-            demand.onApplied();
+        for (DemandMonitor each : demand) {
+            each.onApplied();
         }
         return outcome;
     }

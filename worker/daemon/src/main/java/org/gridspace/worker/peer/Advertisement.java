@@ -54,7 +54,7 @@ final class Advertisement {
         if (tickets.size() > VALID_TICKETS + 1) {
             server.cancel(tickets.remove(VALID_TICKETS + 1));
         }
-        CompletableFuture<SpaceLease> written = directory.add(address, ticket);
+        CompletableFuture<SpaceLease> written = directory.add(address, ticket, server.credentials());
         entries.removeIf(CompletableFuture::isCompletedExceptionally);
         if (entries.size() > 1) {
             entries.remove(0); // its successor removes it

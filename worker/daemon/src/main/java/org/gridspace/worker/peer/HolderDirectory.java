@@ -12,6 +12,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.keys.MemberCredentials;
+import org.jspecify.annotations.Nullable;
 
 /** Writes and samples the entries of the workers that hold one list of blobs for a job. Thread-safe. */
 final class HolderDirectory {
@@ -35,8 +36,7 @@ final class HolderDirectory {
     }
 
     /** Writes an entry for this worker. */
-    CompletableFuture<SpaceLease> add(InetSocketAddress address, UUID ticket) {
-        MemberCredentials keys = client.credentials();
+    CompletableFuture<SpaceLease> add(InetSocketAddress address, UUID ticket, @Nullable MemberCredentials keys) {
         ChunkHolderEntry entry = ChunkHolderEntry.template(job, content);
         entry.position = ThreadLocalRandom.current().nextInt(ChunkHolderEntry.POSITIONS);
         entry.member = keys == null ? null : keys.member().name();

@@ -134,6 +134,11 @@ final class PeerServer implements AutoCloseable {
         return chunksByTicket.get(ticket);
     }
 
+    @Nullable
+    MemberCredentials credentials() {
+        return identity.credentials();
+    }
+
     boolean isRevoked(Member member) {
         MemberCredentials keys = identity.credentials();
         return keys != null && keys.isRevoked(member);

@@ -134,7 +134,7 @@ final class CleanupProcess implements AutoCloseable {
         return mark() + child + ":";
     }
 
-    /** Asynchronously kills whatever remains of a sandbox process that failed to start. */
+    /** Asynchronously kills whatever remains of a sandbox process that has failed to start or has exited. */
     synchronized void kill(long child) {
         if (!closed && !sendCommand("child " + child)) {
             replace();

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -41,8 +42,10 @@ final class ProcessStarter implements AutoCloseable {
      * until the process has started, because returning early would leak the process.
      *
      * @param keepsEnvironment if false, the environment specifies only the encoding of file names
+     * @param variables are added in either case
      */
-    Process start(Path folder, List<String> command, boolean keepsEnvironment) throws IOException {
+    Process start(Path folder, List<String> command, boolean keepsEnvironment, Map<String, String> variables)
+            throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         if (!keepsEnvironment) {
             builder.environment()
@@ -50,6 +53,7 @@ final class ProcessStarter implements AutoCloseable {
                     .removeIf(name -> Os.isLinux() || !NEEDED_ELSEWHERE.contains(name.toUpperCase(Locale.ROOT)));
             builder.environment().put(LOCALE, UNICODE);
         }
+        builder.environment().putAll(variables);
         boolean interrupted = false;
         try {
             Future<Process> starting = thread.submit(builder::start);

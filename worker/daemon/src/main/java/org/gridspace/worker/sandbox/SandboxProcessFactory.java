@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.apache.commons.pool2.BasePooledObjectFactory;
@@ -88,12 +89,19 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         Path scratch = scratch(number, user);
         Path disk =
                 context.profile().hasDisk() ? createFor(user, resources.folder().disk(number)) : null;
+        // Only under bubblewrap do programs end with the process that has started them.
+        boolean marksPrograms = !plan.level().isolated()
+                && (context.profile().runsPrograms() || context.profile().isUnconfined());
         Process process = resources
                 .starter()
                 .start(
                         plan.directory(),
                         priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, disk, options)),
-                        context.profile().isUnconfined());
+                        context.profile().isUnconfined(),
+                        marksPrograms ? Map.of("GRIDSPACE_SANDBOX", cleanupProcess.mark(number)) : Map.of());
+        if (marksPrograms) {
+            process.onExit().thenAccept(ended -> cleanupProcess.kill(number));
+        }
         SandboxProcessContext own = context.at(plan.level(), scratch, disk);
         if (disk != null) {
             process.onExit().thenAccept(ended -> delete(disk));

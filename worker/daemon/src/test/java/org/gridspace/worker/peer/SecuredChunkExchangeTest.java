@@ -107,8 +107,9 @@ class SecuredChunkExchangeTest extends SwarmScenario {
         honest.download(data);
         ChunkHolderEntry real = holders(data).get(0);
         master.take(real, LEASE_MILLIS).future().join();
-        new HolderDirectory(withTask(lender("impostor")).client, job, real.content)
-                .add(new InetSocketAddress(LOOPBACK, real.port), real.ticket)
+        Identity impostor = lender("impostor");
+        new HolderDirectory(withTask(impostor).client, job, real.content)
+                .add(new InetSocketAddress(LOOPBACK, real.port), real.ticket, impostor.credentials())
                 .join();
 
         withTask(lender("reader")).download(data);

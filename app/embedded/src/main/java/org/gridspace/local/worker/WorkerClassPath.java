@@ -1,4 +1,4 @@
-package org.gridspace.local;
+package org.gridspace.local.worker;
 
 import java.io.File;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Builds the class path of a worker process. It consists of the jars and directories from which this process loaded the
  * worker's classes. The rest of this process's class path belongs to the user and is left out.
  */
-final class WorkerClassPath {
+public final class WorkerClassPath {
     /** One class from each library that a worker needs. */
     private static final String[] REQUIRED_CLASSES = {
         "org.gridspace.worker.WorkerProcess",
@@ -56,8 +56,9 @@ final class WorkerClassPath {
      * Returns the entries of the class path, starting with the worker's own.
      *
      * @param copies creates files for jars that are not plain files, such as nested jars
+     * @param more classes from further entries
      */
-    static List<Path> find(TemporaryJarCopies copies) throws IOException {
+    public static List<Path> find(TemporaryJarCopies copies, Class<?>... more) throws IOException {
         var entries = new LinkedHashSet<Path>();
         for (String name : REQUIRED_CLASSES) {
             if (!add(name, copies, entries)) {
@@ -67,6 +68,9 @@ final class WorkerClassPath {
         }
         for (String name : OPTIONAL_CLASSES) {
             add(name, copies, entries);
+        }
+        for (Class<?> type : more) {
+            add(type.getName(), copies, entries);
         }
         return List.copyOf(entries);
     }

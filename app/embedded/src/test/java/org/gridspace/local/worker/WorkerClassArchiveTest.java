@@ -1,4 +1,4 @@
-package org.gridspace.local;
+package org.gridspace.local.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.gridspace.local;
+package org.gridspace.local.worker;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ import org.gridspace.worker.sandbox.SandboxLocation;
  * inside the sandbox, with resource limits comparable to those of the program itself. Access to anything outside the
  * sandbox is set by the grid's options. Immutable.
  */
-final class LocalTaskPolicy {
+public final class LocalTaskPolicy {
     private static final long MEBI = 1 << 20;
     private static final int MAX_THREADS = 1_000;
     private static final long METASPACE_BYTES = 1L << 30;
@@ -39,12 +39,24 @@ final class LocalTaskPolicy {
     private final LocalOptions options;
     private final boolean isBoundToRoot = SandboxLocation.isBoundToRoot();
 
+    private final boolean sharesMemory;
+
     LocalTaskPolicy(LocalOptions options) {
+        this(options, false);
+    }
+
+    private LocalTaskPolicy(LocalOptions options, boolean sharesMemory) {
         this.options = options;
+        this.sharesMemory = sharesMemory;
+    }
+
+    /** Returns the policy for a machine that does not run the program, where a task's heap is a share of the worker's memory. */
+    public static LocalTaskPolicy sharingMemory(LocalOptions options) {
+        return new LocalTaskPolicy(options, true);
     }
 
     /** Returns how far tasks are kept from the machine. Root's tasks need to be root to use the paths that it names. */
-    Confinement confinement() {
+    public Confinement confinement() {
         if (options.unconfined()) {
             return Confinement.NONE;
         }
@@ -53,9 +65,12 @@ final class LocalTaskPolicy {
                 : Confinement.SANDBOX;
     }
 
-    /** Returns whether tasks run as root although the program has not asked for anything that needs it. */
-    boolean isBoundToRoot() {
-        return isBoundToRoot && !options.unconfined();
+    /** Returns a warning if tasks run as root although the program has not asked for anything that needs it. */
+    public Optional<String> rootNotice() {
+        return isBoundToRoot && !options.unconfined()
+                ? Optional.of(
+                        "Tasks run as root, because this machine lacks setpriv from util-linux or the right to switch users")
+                : Optional.empty();
     }
 
     /**
@@ -65,7 +80,7 @@ final class LocalTaskPolicy {
      *
      * @throws IllegalArgumentException if the options name a path that cannot be granted
      */
-    String policy() {
+    public String policy() {
         if (options.unconfined()) {
             return policy(List.of());
         }
@@ -144,7 +159,7 @@ final class LocalTaskPolicy {
     }
 
     /** Returns what to tell the user when a task cannot find a file, if the working directory is closed to tasks. */
-    Optional<String> missingFileNotice() {
+    public Optional<String> missingFileNotice() {
         Path directory = workingDirectory();
         return canEnter(directory)
                 ? Optional.empty()
@@ -158,21 +173,24 @@ final class LocalTaskPolicy {
         lines.add("grant {");
         lines.add("    permission org.gridspace.policy.SandboxPermission \"everythingInside\";");
         lines.addAll(more);
-        limits().forEach(limit -> lines.add("    permission org.gridspace.policy.ResourcePermission " + limit + ";"));
+        lines.addAll(sharesMemory ? List.of() : limits());
         for (HostPort host : options.unconfined() ? List.<HostPort>of() : options.network()) {
             lines.add("    permission java.net.SocketPermission \"" + HostPort.text(host.host(), host.port())
                     + "\", \"connect\";");
         }
         lines.add("};");
+        List<String> owner = new ArrayList<>(sharesMemory ? limits() : List.of());
         if (!options.unconfined()) {
-            lines.add("grant principal org.gridspace.policy.OwnerPrincipal \"self\" {");
-            List<String> limits = new ArrayList<>(List.of(limit("disk", LARGEST_FILE_BYTES)));
+            owner.add(limit("disk", LARGEST_FILE_BYTES));
             if (options.programs()) {
-                lines.add("    permission java.io.FilePermission \"/usr/-\", \"read,execute\";");
-                limits.addAll(
+                owner.add("    permission java.io.FilePermission \"/usr/-\", \"read,execute\";");
+                owner.addAll(
                         List.of(limit("processes", MAX_PROCESSES), limit("program-memory", LARGEST_PROGRAM_BYTES)));
             }
-            limits.forEach(limit -> lines.add("    permission org.gridspace.policy.ResourcePermission " + limit + ";"));
+        }
+        if (!owner.isEmpty()) {
+            lines.add("grant principal org.gridspace.policy.OwnerPrincipal \"self\" {");
+            lines.addAll(owner);
             lines.add("};");
         }
         lines.add("");
@@ -183,8 +201,10 @@ final class LocalTaskPolicy {
         Duration time = options.time();
         String longest = time == null ? "none" : time.toMillis() + "ms";
         return List.of(
-                limit("memory", options.memoryBytes()),
-                limit("direct-memory", options.memoryBytes()), // the JVM's default: same as the heap
+                limit("memory", sharesMemory ? "share" : options.memoryBytes()),
+                limit(
+                        "direct-memory",
+                        sharesMemory ? NATIVE_MEMORY_BYTES : options.memoryBytes()), // grows to the heap, as in any JVM
                 limit("metaspace", METASPACE_BYTES),
                 limit("native-memory", NATIVE_MEMORY_BYTES),
                 limit("threads", MAX_THREADS),
@@ -194,12 +214,12 @@ final class LocalTaskPolicy {
                 limit("result", 1L << 30),
                 limit("result-files", LARGEST_FILE_BYTES),
                 limit("output", 16 * MEBI),
-                "\"wall-time\", \"" + longest + "\"",
-                "\"cpu-time\", \"none\"");
+                limit("wall-time", longest),
+                limit("cpu-time", "none"));
     }
 
-    private static String limit(String name, long amount) {
-        return "\"" + name + "\", \"" + amount + "\"";
+    private static String limit(String name, Object amount) {
+        return "    permission org.gridspace.policy.ResourcePermission \"" + name + "\", \"" + amount + "\";";
     }
 
     /**

@@ -1,4 +1,4 @@
-package org.gridspace.local;
+package org.gridspace.local.worker;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Copies jars that only this program's class loader can read, such as those nested in a Spring Boot jar, to temporary
  * files that other processes can use. The copies are deleted on close. Confined to one thread.
  */
-final class TemporaryJarCopies implements AutoCloseable {
+public final class TemporaryJarCopies implements AutoCloseable {
     private final Map<String, Path> copies = new HashMap<>();
     private @Nullable Path folder;
 
@@ -49,7 +49,7 @@ final class TemporaryJarCopies implements AutoCloseable {
     }
 
     /** Returns whether no jar has been copied. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return copies.isEmpty();
     }
 

@@ -1,4 +1,4 @@
-package org.gridspace.local;
+package org.gridspace.local.worker;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +20,7 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.server.net.SpaceServer;
 import org.gridspace.worker.ParentProtocol;
 import org.jspecify.annotations.Nullable;
 
@@ -32,28 +32,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe; restarts run on the scheduler's thread.
  */
-final class SupervisedWorker implements AutoCloseable {
+public final class SupervisedWorker implements GridWorkers {
     private static final Logger LOG = System.getLogger(SupervisedWorker.class.getName());
     private static final Duration HEALTHY_UPTIME = Duration.ofSeconds(30);
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration RECORDING_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(1);
     private static final String READY = "READY ";
-    private static final String NOTICE = "NOTICE ";
+
     private static final int MAX_FAILED_STARTS = 3;
     private static final int INVALID_POLICY = 3; // an exit code of the worker process
-    private static final Map<String, Level> LEVELS = Map.of(
-            "SEVERE",
-            Level.ERROR,
-            "WARNING",
-            Level.WARNING,
-            "INFO",
-            Level.INFO,
-            "FINE",
-            Level.DEBUG,
-            "FINER",
-            Level.TRACE);
-
     private final List<String> command;
     private final OwnerSecret secret;
     private final ScheduledExecutorService scheduler =
@@ -77,14 +65,14 @@ final class SupervisedWorker implements AutoCloseable {
      * @param secret the secret by which the process recognizes this program's tasks
      * @param archive the class archive of the process, or null for none
      */
-    SupervisedWorker(List<String> command, OwnerSecret secret, @Nullable WorkerClassArchive archive) {
+    public SupervisedWorker(List<String> command, OwnerSecret secret, @Nullable WorkerClassArchive archive) {
         this.command = List.copyOf(command);
         this.secret = secret;
         this.archive = archive;
     }
 
     /** Starts the process, unless this supervisor is closed. */
-    synchronized void start() throws IOException {
+    public synchronized void start() throws IOException {
         if (closed) {
             return;
         }
@@ -103,9 +91,9 @@ final class SupervisedWorker implements AutoCloseable {
         space.thenAccept(address -> send(started, ParentProtocol.spaceLine(address)));
     }
 
-    /** Names the space from which the process and its replacements take tasks. They can start without knowing it. */
-    void serve(SpaceAddress address) {
-        space.complete(address);
+    @Override
+    public void serve(SpaceServer server) {
+        space.complete(server.address());
     }
 
     private static void send(Process to, String line) {
@@ -117,13 +105,13 @@ final class SupervisedWorker implements AutoCloseable {
         }
     }
 
-    /** Returns the description of the worker, or an empty list while it is starting, being replaced or stopped. */
-    List<MemberInfo> members() {
+    @Override
+    public List<MemberInfo> members() {
         return closed ? List.of() : members;
     }
 
-    /** Sets the action that runs after each change of {@link #members}. */
-    void onChange(Runnable action) {
+    @Override
+    public void onChange(Runnable action) {
         onChange = action;
     }
 
@@ -132,16 +120,14 @@ final class SupervisedWorker implements AutoCloseable {
         onChange.run();
     }
 
-    /**
-     * Returns a future for the first READY line that any of the processes prints. It fails if restarts are given up.
-     */
-    CompletableFuture<String> ready() {
+    @Override
+    public CompletableFuture<?> ready() {
         return ready;
     }
 
-    /** Returns the most recently started process, which may have exited, or null if none has been started. */
-    synchronized @Nullable ProcessHandle handle() {
-        return process == null ? null : process.toHandle();
+    @Override
+    public synchronized List<ProcessHandle> processes() {
+        return process != null && process.isAlive() ? List.of(process.toHandle()) : List.of();
     }
 
     /** Asks the process to exit by closing its standard input, waits for it, and kills it if it does not exit in time. */
@@ -206,7 +192,7 @@ final class SupervisedWorker implements AutoCloseable {
             setMembers(List.of());
         }
         if (dead.exitValue() == INVALID_POLICY && !ready.isDone()) {
-            ready.completeExceptionally(new IOException(lastLine));
+            ready.completeExceptionally(cannotStart(lastLine));
             return;
         }
         restartOrGiveUp(
@@ -223,11 +209,15 @@ final class SupervisedWorker implements AutoCloseable {
                     Level.ERROR,
                     "The worker process " + how + " before it was ready; giving up after " + failedStarts
                             + " attempts");
-            ready.completeExceptionally(new IOException("the worker process " + how + ": " + lastLine));
+            ready.completeExceptionally(cannotStart("the worker process " + how + ": " + lastLine));
             return;
         }
         scheduler.schedule(
                 () -> replace(how, livedMillis), backoff.nextDelayMillis(livedMillis), TimeUnit.MILLISECONDS);
+    }
+
+    private static IOException cannotStart(String reason) {
+        return new IOException("cannot start any worker process on this machine: " + reason);
     }
 
     private synchronized boolean isClosed() {
@@ -247,23 +237,14 @@ final class SupervisedWorker implements AutoCloseable {
         }
     }
 
-    /**
-     * Logs one line of the process's output. Its log lines start with a {@code java.util.logging} level name; any other
-     * output is unexpected and is logged as a warning.
-     */
-    private void logOutputLine(String line) {
-        int end = line.indexOf(' ');
-        Level level = end < 0 ? null : LEVELS.get(line.substring(0, end));
-        LOG.log(level == null ? Level.WARNING : level, "worker: " + (level == null ? line : line.substring(end + 1)));
-    }
-
     private void onOtherLine(String line) {
         Optional<MemberInfo> member = ParentProtocol.member(line);
         if (member.isPresent()) {
             setMembers(List.of(member.get()));
         } else {
             lastLine = line;
-            logOutputLine(line);
+            WorkerLogLine entry = WorkerLogLine.parse(line).orElse(new WorkerLogLine(Level.WARNING, line));
+            LOG.log(entry.level(), "worker: " + entry.text());
         }
     }
 
@@ -273,9 +254,9 @@ final class SupervisedWorker implements AutoCloseable {
                 if (line.startsWith(READY)) {
                     LOG.log(Level.INFO, "worker: " + line);
                     ready.complete(line);
-                } else if (line.startsWith(NOTICE)) {
+                } else if (line.startsWith(ParentProtocol.NOTICE)) {
                     if (notices.add(line)) { // each replacement reports the same
-                        LOG.log(Level.WARNING, line.substring(NOTICE.length()));
+                        LOG.log(Level.WARNING, line.substring(ParentProtocol.NOTICE.length()));
                     }
                 } else {
                     onOtherLine(line);

@@ -1,4 +1,4 @@
-package org.gridspace.local;
+package org.gridspace.local.worker;
 
 import java.time.Duration;
 import org.gridspace.common.Backoff;

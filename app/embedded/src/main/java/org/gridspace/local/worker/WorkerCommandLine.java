@@ -1,4 +1,4 @@
-package org.gridspace.local;
+package org.gridspace.local.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -19,7 +19,7 @@ import org.gridspace.vocabulary.Timeout;
 import org.gridspace.worker.WorkerConfig;
 
 /** Builds the command that starts the worker process, using this process's Java and only the jars that a worker needs. */
-final class WorkerCommandLine {
+public final class WorkerCommandLine {
     /** System properties that a worker process inherits from this process. */
     private static final List<String> INHERITED_PROPERTIES = List.of(
             "gridspace.sandbox.image",
@@ -36,7 +36,7 @@ final class WorkerCommandLine {
             "user.home");
 
     /** Their options are meant for the program. A heap size, a collector or a debugger's port would stop the worker. */
-    static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+    public static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private static final int HEAP_MEBIBYTES_PER_SLOT = 256;
 
@@ -44,11 +44,16 @@ final class WorkerCommandLine {
     private static final int MAX_HEAP_MEBIBYTES = 16 << 10;
 
     /**
-     * Makes the compilers wait longer than usual, so that they do not compete with the start. The optimizing compiler
-     * must stay enabled, because hashing is ten times slower without it. Inlining is limited as in the launcher.
+     * The JVM options of a worker on any machine. The compilers wait longer than usual, so that they do not compete with the start. The
+     * optimizing compiler must stay enabled, because hashing is ten times slower without it. Inlining is limited as in the launcher.
      */
-    private static final List<String> COMPILER =
-            List.of("-XX:CompileThresholdScaling=4", "-XX:FreqInlineSize=60", "-XX:InlineSmallCode=500");
+    public static final List<String> JVM_OPTIONS = List.of(
+            "-XX:+UseSerialGC",
+            "-XX:CompileThresholdScaling=4",
+            "-XX:FreqInlineSize=60",
+            "-XX:InlineSmallCode=500",
+            "-XX:-UsePerfData",
+            "-XX:MetaspaceSize=64m");
 
     private WorkerCommandLine() {}
 
@@ -57,23 +62,13 @@ final class WorkerCommandLine {
      *
      * @param options also determines what the tasks may do
      */
-    static List<String> of(LocalOptions options, List<Path> classPath) {
+    public static List<String> of(LocalOptions options, List<Path> classPath) {
         int slots = Math.min(options.workers(), WorkerConfig.MAX_SLOTS);
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("-XX:+UseSerialGC");
-        command.addAll(COMPILER);
-        command.addAll(List.of("-XX:-UsePerfData", "-XX:MetaspaceSize=64m"));
+        command.addAll(JVM_OPTIONS);
         command.add("-Xmx" + Math.min(MAX_HEAP_MEBIBYTES, slots * HEAP_MEBIBYTES_PER_SLOT) + "m");
-        for (String name : Stream.concat(
-                        INHERITED_PROPERTIES.stream(),
-                        Stream.of(Timeout.values()).map(Timeout::property))
-                .toList()) {
-            String value = System.getProperty(name);
-            if (value != null) {
-                command.add("-D" + name + "=" + value);
-            }
-        }
+        properties(INHERITED_PROPERTIES).forEach(property -> command.add("-D" + property));
         List<String> sandboxOptions = sandboxOptions(options);
         for (int i = 0; i < sandboxOptions.size(); i++) {
             command.add("-D" + JvmArguments.LOCAL_PROPERTY + i + "=" + sandboxOptions.get(i));
@@ -84,12 +79,9 @@ final class WorkerCommandLine {
         Path policy = options.policy();
         var rights = new LocalTaskPolicy(options);
         command.addAll(List.of("--confinement", rights.confinement().name()));
-        if (rights.isBoundToRoot()) {
-            System.getLogger(WorkerCommandLine.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "Tasks run as root, because this machine lacks setpriv from util-linux or the right to switch users");
-        }
+        rights.rootNotice()
+                .ifPresent(text ->
+                        System.getLogger(WorkerCommandLine.class.getName()).log(System.Logger.Level.WARNING, text));
         if (policy == null) {
             command.addAll(List.of(
                     "--memory",
@@ -103,6 +95,14 @@ final class WorkerCommandLine {
             command.addAll(List.of("--policy", policy.toAbsolutePath().toString()));
         }
         return command;
+    }
+
+    /** Returns the named system properties and the timeouts as {@code NAME=VALUE}, as far as this process has them. */
+    public static List<String> properties(List<String> names) {
+        return Stream.concat(names.stream(), Stream.of(Timeout.values()).map(Timeout::property))
+                .filter(name -> System.getProperty(name) != null)
+                .map(name -> name + "=" + System.getProperty(name))
+                .toList();
     }
 
     /**

@@ -1,4 +1,4 @@
-package org.gridspace.local;
+package org.gridspace.local.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -30,7 +30,7 @@ import org.gridspace.disk.UserFolder;
  * @param file the archive
  * @param exists false if the process records the archive
  */
-record WorkerClassArchive(Path file, boolean exists) {
+public record WorkerClassArchive(Path file, boolean exists) {
     static final String FOLDER = "class-archives";
 
     /** The number of archives to keep in the cache. Each has about 10 MB. */
@@ -40,7 +40,7 @@ record WorkerClassArchive(Path file, boolean exists) {
     private static final String PREFIX = "worker-";
 
     /** Returns the archive for a class path, or empty if this Java installation cannot use or store one. */
-    static Optional<WorkerClassArchive> of(List<Path> classPath) {
+    public static Optional<WorkerClassArchive> of(List<Path> classPath) {
         boolean hasBaseArchive = System.getProperty("java.vm.info", "").contains("sharing");
         return hasBaseArchive ? of(classPath, UserFolder.cache().resolve(FOLDER)) : Optional.empty();
     }

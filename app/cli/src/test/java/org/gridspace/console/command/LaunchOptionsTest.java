@@ -1,0 +1,56 @@
+package org.gridspace.console.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.gridspace.grid.launch.LaunchSettings;
+import org.gridspace.grid.launch.LaunchSettings.Key;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class LaunchOptionsTest {
+    private static LaunchSettings parse(String... args) {
+        return CommandLine.populateCommand(new LaunchOptions(), args)
+                .workers(false)
+                .settings();
+    }
+
+    @Test
+    void slurm_takesOptionsAsItsValueAndSshAsItsLogin() {
+        LaunchSettings settings = parse(
+                "--slurm",
+                "--label -c 32 --comment=\"it's \\\"it\\\"\" '$x y' a\\ b ''",
+                "--ssh",
+                "login",
+                "--workers",
+                "0..20");
+
+        assertThat(settings.list(Key.WORDS))
+                .containsExactly("--label", "-c", "32", "--comment=it's \"it\"", "$x y", "a b", "");
+        assertThat(settings.text(Key.VIA)).contains("login");
+        assertThat(settings.number(Key.MAX, 0)).isEqualTo(20);
+    }
+
+    @Test
+    void ssh_collectsAllHosts() {
+        assertThat(parse("--ssh", "attic, elm", "--ssh=ada@oak").list(Key.WORDS))
+                .containsExactly("attic", "elm", "ada@oak");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--slots 2|require --ssh",
+                "--ssh a --workers 3-4|0..20",
+                "--ssh a --workers 4..3|4..3",
+                "--ssh a,b --slurm x|one machine",
+                "--slurm x --kubernetes y|only one",
+                "--launch-with \"sh|not closed"
+            })
+    void mistake_isNamed(String line, String message) {
+        assertThatThrownBy(() -> parse(line.split(" "))).hasMessageContaining(message);
+    }
+}

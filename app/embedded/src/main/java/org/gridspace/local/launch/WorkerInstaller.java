@@ -1,0 +1,166 @@
+package org.gridspace.local.launch;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.gridspace.disk.Os;
+import org.gridspace.grid.launch.LaunchSettings;
+import org.gridspace.grid.launch.LaunchSettings.Key;
+import org.gridspace.local.worker.TemporaryJarCopies;
+import org.gridspace.local.worker.WorkerClassPath;
+import org.gridspace.local.worker.WorkerCommandLine;
+
+/** Turns a shell into a worker: finds Java, sends the jars that the machine's cache lacks, and starts {@link LaunchedWorkerMain}. Immutable. */
+final class WorkerInstaller {
+    /** The answer with which the worker takes over the pipe. */
+    static final String TUNNEL = "TUNNEL";
+
+    private static final String FAILED = "FAILED ";
+    private static final String JAR = "JAR ";
+    private static final int HASH_BYTES = 16;
+
+    /** Follows the definitions of the variables. A whole jar is never replaced, because machines may share a home folder. */
+    private static final String SCRIPT = """
+            fail() { say "FAILED $*"; exit 1; }
+            eval "$gs_setup" < /dev/null >&2 || fail 'the setup command has failed. Try it in a login shell on that machine'
+            unset $gs_unset
+            case $gs_java in '~/'*) gs_java=$HOME/${gs_java#??} ;; esac
+            [ ! -d "$gs_java" ] || gs_java=$gs_java/bin/java
+            [ -n "$gs_java" ] || [ ! -x "${JAVA_HOME-}/bin/java" ] || gs_java=${JAVA_HOME:+$JAVA_HOME/bin/java}
+            gs_remedy='Install Java 17 or later there, or name it with the option java, or load it with the option setup'
+            command -v "${gs_java:=java}" > /dev/null || fail "$gs_java was not found. $gs_remedy"
+            gs_version=$("$gs_java" -XX:-UsePerfData -Xmx16m -version 2>&1 < /dev/null)
+            case $gs_version in
+              *'version "1'[7-9]* | *'version "'[2-9][0-9]*) ;;
+              *) fail "$gs_java is too old or does not run ($(printf '%s\\n' "$gs_version" | head -n 1)). $gs_remedy" ;;
+            esac
+            usable() { gs_dir=$1/gridspace/launch/$gs_hash; (umask 077; mkdir -p "$gs_dir") 2> /dev/null && [ -O "$gs_dir" ] && touch "$gs_dir" 2> /dev/null; }
+            if ! usable "${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}"; then
+              export XDG_CACHE_HOME="${TMPDIR:-/tmp}/gridspace-cache-$(id -u)"
+              mkdir -m 700 "$XDG_CACHE_HOME" 2> /dev/null
+              [ ! -h "$XDG_CACHE_HOME" ] && [ -O "$XDG_CACHE_HOME" ] && usable "$XDG_CACHE_HOME" ||
+                fail 'neither the home folder nor the temporary folder is writable. Set XDG_CACHE_HOME with the option setup'
+            fi
+            whole() { [ -f "$1" ] && [ $(wc -c < "$1") = "$gs_size" ]; }
+            gs_path=
+            for gs_jar in $gs_jars; do
+              gs_size=${gs_jar%%:*} gs_file=$gs_dir/${gs_jar#*:}
+              gs_path=${gs_path:+$gs_path:}$gs_file
+              whole "$gs_file" && continue
+              [ "$gs_path" != "$gs_file" ] || find "${gs_dir%/*}"/* -prune -mtime +30 -exec rm -rf {} + 2> /dev/null
+              gs_part=$gs_file.${gs_marker% }
+              say "JAR ${gs_jar#*:}"
+              head -c "$gs_size" > "$gs_part" && whole "$gs_part" &&
+                { ln "$gs_part" "$gs_file" 2> /dev/null || whole "$gs_file" || mv -f "$gs_part" "$gs_file"; }
+              rm -f "$gs_part"
+              whole "$gs_file" || fail "cannot store Gridspace in $gs_dir. Free some space there"
+            done
+            case $(locale charmap 2> /dev/null) in ANSI_X3.4-1968 | '') export LC_ALL=C.UTF-8 ;; esac
+            export SHLVL=2 # below that level, bash takes itself for the shell of an ssh login, and runs .bashrc
+            gs_left=
+            [ -z "${SLURM_JOB_ID-}" ] || gs_left=$(squeue -h -j "$SLURM_JOB_ID" -o %L 2> /dev/null < /dev/null)
+            exec "$gs_java" $gs_options -cp "$gs_path" "$gs_main" "$gs_marker" "$gs_left"
+            """;
+
+    /** Standard output belongs to the tunnel, and the heap starts small because the machine may be large. */
+    private static final List<String> JVM_OPTIONS = List.of("-Xms32m", "-Xlog:disable", "-XX:+DisplayVMOutputToStderr");
+
+    private final Map<String, byte[]> jars = new LinkedHashMap<>();
+    private final String hash;
+
+    /** Signals a failure whose message includes its remedy. */
+    static final class Failure extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Failure(String message) {
+            super(message);
+        }
+    }
+
+    /** Reads the jars at once, so that a later build cannot change them. */
+    WorkerInstaller() throws IOException {
+        try (var copies = new TemporaryJarCopies()) {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (Path entry : WorkerClassPath.find(copies, LaunchedWorkerMain.class)) {
+                boolean isFolder = Files.isDirectory(entry);
+                byte[] jar = isFolder ? zip(entry) : Files.readAllBytes(entry);
+                String name = entry.getFileName().toString().replaceAll("[^\\w.-]", "_");
+                jars.put(isFolder || jars.containsKey(name) ? jars.size() + "-" + name + ".jar" : name, jar);
+                digest.update(jar);
+            }
+            hash = HexFormat.of().formatHex(digest.digest(), 0, HASH_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 is not available, although every JDK must provide it", e);
+        }
+    }
+
+    private static byte[] zip(Path folder) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes);
+                Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                var entry = new ZipEntry(Os.relativeName(folder, file));
+                entry.setTime(0);
+                zip.putNextEntry(entry);
+                Files.copy(file, zip);
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    /**
+     * Starts the worker, and returns when its tunnel begins.
+     *
+     * @param onAnswer runs as soon as the shell has answered
+     */
+    void install(Shell shell, LaunchSettings settings, Runnable onAnswer) throws IOException {
+        if (settings.has(Key.SETUP)) { // commands such as module exist only in a login shell
+            shell.run("say LOGIN\ncommand -v bash > /dev/null && exec bash -l\nexec sh -l");
+            shell.answer();
+            onAnswer.run();
+        }
+        shell.run("say SHELL\n" + variables(settings) + SCRIPT);
+        for (String answer = shell.answer(); !answer.equals(TUNNEL); answer = shell.answer()) {
+            onAnswer.run();
+            if (answer.startsWith(FAILED)) {
+                throw new Failure(answer.substring(FAILED.length())
+                        .replace("has failed.", "has failed (" + shell.whyEnded() + ")."));
+            } else if (answer.startsWith(JAR)) {
+                shell.send(jars.getOrDefault(answer.substring(JAR.length()), new byte[0]));
+            }
+        }
+    }
+
+    private String variables(LaunchSettings settings) {
+        return Map.of(
+                        "setup",
+                                settings.list(Key.SETUP).stream()
+                                        .map(command -> "{ " + command + "\n}")
+                                        .collect(Collectors.joining(" && ")),
+                        "java", settings.text(Key.JAVA).orElse(""),
+                        "unset", String.join(" ", WorkerCommandLine.JVM_VARIABLES),
+                        "hash", hash,
+                        "jars",
+                                jars.entrySet().stream()
+                                        .map(jar -> jar.getValue().length + ":" + jar.getKey())
+                                        .collect(Collectors.joining(" ")),
+                        "options",
+                                String.join(" ", WorkerCommandLine.JVM_OPTIONS) + " " + String.join(" ", JVM_OPTIONS),
+                        "main", LaunchedWorkerMain.class.getName())
+                .entrySet()
+                .stream()
+                .map(variable -> "gs_" + variable.getKey() + "=" + Shell.quote(variable.getValue()) + "\n")
+                .collect(Collectors.joining());
+    }
+}
