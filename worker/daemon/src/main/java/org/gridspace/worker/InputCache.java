@@ -172,9 +172,9 @@ final class InputCache {
         this.downloads = new LimitedConcurrencyExecutor(MAX_CONCURRENT_FETCHES, threads);
     }
 
-    /** Creates a cache in a sandbox's input directory. */
-    static InputCache in(Sandbox sandbox, Executor threads) {
-        return new InputCache(new InputDisk.OfSandbox(sandbox), FETCH_TIMEOUT, threads);
+    /** Creates a cache in a sandbox's input directory; see {@link InputIndex#listsData}. */
+    static InputCache in(Sandbox sandbox, boolean keepsData, Executor threads) {
+        return new InputCache(new InputDisk.OfSandbox(sandbox, keepsData), FETCH_TIMEOUT, threads);
     }
 
     InputStore store() {

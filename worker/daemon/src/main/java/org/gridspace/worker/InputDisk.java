@@ -58,11 +58,13 @@ interface InputDisk {
         private static final long COUNT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
         private final Sandbox sandbox;
+        private final boolean keepsData;
         private long nextCountNanos = System.nanoTime(); // guarded by this
         private long freeFiles; // guarded by this
 
-        OfSandbox(Sandbox sandbox) {
+        OfSandbox(Sandbox sandbox, boolean keepsData) {
             this.sandbox = sandbox;
+            this.keepsData = keepsData;
         }
 
         @Override
@@ -73,7 +75,7 @@ interface InputDisk {
 
         @Override
         public InputIndex index() {
-            return new InputIndex(sandbox.inputIndex());
+            return new InputIndex(sandbox.inputIndex(), keepsData);
         }
 
         @Override

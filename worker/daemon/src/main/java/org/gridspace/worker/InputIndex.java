@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * directory. Nothing is forced to disk, because the successor verifies an input before it uses it. Thread-safe.
  *
  * @param folder the directory of the index, or null if the cache ends with the worker
+ * @param listsData false if only the class paths of programs outlast the worker
  */
-record InputIndex(@Nullable Path folder) {
+record InputIndex(@Nullable Path folder, boolean listsData) {
     private static final Logger LOG = System.getLogger(InputIndex.class.getName());
 
     /**
@@ -50,7 +51,7 @@ record InputIndex(@Nullable Path folder) {
 
     /** Adds a completely fetched input. If that fails, the successor fetches the input again. */
     void add(Path directory, InputKey key, long files) {
-        if (folder == null) {
+        if (folder == null || !listsData && !key.isProgram()) {
             return;
         }
         String label = label(key, files);

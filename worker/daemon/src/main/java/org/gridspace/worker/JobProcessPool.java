@@ -143,10 +143,11 @@ final class JobProcessPool implements TaskRunnerProvider {
      * @param peers exchanges chunks with other workers and is closed with the pool, or null to use only the hosts
      * @param threads an executor for blocking work
      */
-    JobProcessPool(Sandbox usual, IntSupplier places, @Nullable ChunkExchange peers, Executor threads) {
+    JobProcessPool(
+            Sandbox usual, IntSupplier places, @Nullable ChunkExchange peers, boolean keepsData, Executor threads) {
         this.usual = usual;
         this.places = places;
-        this.inputs = new InputDownloads(InputCache.in(usual, threads), peers, threads);
+        this.inputs = new InputDownloads(InputCache.in(usual, keepsData, threads), peers, threads);
         var config = new GenericKeyedObjectPoolConfig<JobProcess>();
         config.setMaxTotalPerKey(-1); // the sandbox enforces the limit, so borrowers never wait here
         config.setMaxIdlePerKey(-1);

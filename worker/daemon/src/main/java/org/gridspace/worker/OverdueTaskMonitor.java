@@ -57,7 +57,7 @@ final class OverdueTaskMonitor {
 
     /** Leaves all further tasks to other workers if every slot is occupied by a slow task. */
     private void stopPrefetchingIfStuck() {
-        long now = System.nanoTime();
+        long now = System.nanoTime() - line.distanceNanos();
         if (line.isPrefetching()
                 && line.leasedTasks().stream().filter(task -> task.isSlow(now)).count() >= line.runLimit()) {
             List<LeasedTask> queued = line.stopPrefetching();

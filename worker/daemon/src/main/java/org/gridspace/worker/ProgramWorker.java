@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgramWorker {
     private final Consumer<String> parent;
+    private final boolean isRemote;
     private final CompletableFuture<RemoteSpace> space;
 
     /**
@@ -29,8 +30,10 @@ public final class ProgramWorker {
      *
      * @param parent sends a line to the program
      * @param space completes when the program has named its space
+     * @param isRemote whether the program sends its class path, which is then kept for the next worker
      */
-    public ProgramWorker(Consumer<String> parent, CompletableFuture<RemoteSpace> space) {
+    public ProgramWorker(Consumer<String> parent, CompletableFuture<RemoteSpace> space, boolean isRemote) {
+        this.isRemote = isRemote;
         this.parent = parent;
         this.space = space;
     }
@@ -45,7 +48,7 @@ public final class ProgramWorker {
             throws PolicyProblem, IOException {
         ChunkExchange exchange =
                 peers == null ? null : new ChunkExchange(peers, config.lending().uploads());
-        WorkerNode node = WorkerNode.start(config, false, exchange, Presence::new);
+        WorkerNode node = WorkerNode.start(config, false, exchange, isRemote, Presence::new);
         if (missingFile != null) {
             node.onMissingFile(() -> notice(missingFile));
         }

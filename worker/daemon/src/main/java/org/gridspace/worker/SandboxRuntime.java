@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record SandboxRuntime(Sandbox sandbox, @Nullable ChunkExchange peers) implements TaskRuntime {
     @Override
     public TaskRunnerProvider runners(WorkerConfig config, IntSupplier places, Executor threads) {
-        return new JobProcessPool(sandbox, places, peers, threads);
+        return new JobProcessPool(sandbox, places, peers, !config.alone(), threads);
     }
 
     @Override

@@ -455,4 +455,9 @@ final class SpaceTaskFeed {
     public synchronized String toString() {
         return address.toString();
     }
+
+    /** Records how long the space took to confirm a result. */
+    void recordRoundTrip(long nanos) {
+        line.recordRoundTrip(nanos);
+    }
 }

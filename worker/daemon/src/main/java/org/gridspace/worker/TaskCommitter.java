@@ -55,6 +55,7 @@ final class TaskCommitter {
         SpaceClient client = task.feed().client();
         inFlight.acquireUninterruptibly();
         Optional<Kind> kind = result == null ? Optional.empty() : Kind.of(result.kind);
+        long startNanos = System.nanoTime();
         CompletableFuture<Void> committed = commit.get();
         task.timer().onCommit(result, committed);
         task.feed().countCommits(1);
@@ -62,6 +63,7 @@ final class TaskCommitter {
             task.feed().countCommits(-1);
             inFlight.release();
             if (failure == null) {
+                task.feed().recordRoundTrip(System.nanoTime() - startNanos);
                 kind.ifPresent(counters::ended);
                 return;
             }

@@ -40,6 +40,9 @@ final class TaskQueue {
     private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(35);
     private static final long MAX_QUEUED_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
+    private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final int ROUND_TRIPS_PER_SHORT_TASK = 6;
+
     private final int slots;
     private final int maxRunning;
     private final int maxGuests;
@@ -67,6 +70,7 @@ final class TaskQueue {
     private volatile long arrivals; // modified under lock
     private volatile int runLimit; // number of tasks that may run
     private volatile long typicalNanos = 2 * SHORT_NANOS;
+    private volatile long roundTripNanos = NEAR_NANOS / 2; // falls at once, and rises slowly
     private volatile boolean hasBatches; // whether the last finished entry was a batch of short tasks
     private volatile long closedUntilNanos = System.nanoTime();
     private volatile boolean closed;
@@ -116,9 +120,20 @@ final class TaskQueue {
         }
         int now = runLimit;
         long typical = Math.max(1, typicalNanos);
-        boolean areShort = hasBatches || typical < SHORT_NANOS;
+        boolean areShort = hasBatches || typical < SHORT_NANOS + distanceNanos();
         boolean ahead = prefetches && areShort && parents.get() == 0 && (now == slots || now < maxRunning);
         return ahead ? now + slots * (int) Math.max(1, Math.min(PREFETCH_PER_SLOT, PREFETCH_NANOS / typical)) : now;
+    }
+
+    /** Records how long a space took to confirm a result. */
+    void recordRoundTrip(long nanos) {
+        roundTripNanos = Math.max(NEAR_NANOS / 10, Math.min(nanos, roundTripNanos + roundTripNanos / 4));
+    }
+
+    /** Returns by how much a short task may be longer because the space is distant, so that waiting for a task costs more. */
+    long distanceNanos() {
+        long roundTrip = roundTripNanos;
+        return roundTrip < NEAR_NANOS ? 0 : Math.min(PREFETCH_NANOS, ROUND_TRIPS_PER_SHORT_TASK * roundTrip);
     }
 
     /** Returns how many more tasks may be taken. */
@@ -401,7 +416,7 @@ final class TaskQueue {
         List<LeasedTask> leaving = new ArrayList<>();
         lock.lock();
         try {
-            waiting.removeIf(task -> task.waitedNanos(now) > MAX_QUEUED_NANOS && leaving.add(task));
+            waiting.removeIf(task -> task.waitedNanos(now) > MAX_QUEUED_NANOS + distanceNanos() && leaving.add(task));
             leaving.forEach(guests::remove);
             updateRunLimit();
         } finally {
@@ -426,7 +441,7 @@ final class TaskQueue {
     }
 
     private void expectLongTasks() {
-        typicalNanos = Math.max(typicalNanos, 2 * SHORT_NANOS);
+        typicalNanos = Math.max(typicalNanos, 2 * SHORT_NANOS + distanceNanos());
         hasBatches = false;
     }
 

@@ -169,6 +169,7 @@ public final class WorkerNode implements AutoCloseable {
                 config,
                 isPaused,
                 config.alone() ? null : peers,
+                !config.alone(),
                 worker -> new TrackerPresence(config.network(), worker));
     }
 
@@ -177,6 +178,7 @@ public final class WorkerNode implements AutoCloseable {
             WorkerConfig config,
             boolean isPaused,
             @Nullable ChunkExchange peers,
+            boolean keepsInputs,
             Function<MemberInfo, WorkerPresence> join)
             throws PolicyProblem, IOException {
         SandboxProfile profile = config.profile();
@@ -193,7 +195,7 @@ public final class WorkerNode implements AutoCloseable {
                         config.slots() + WorkerCore.MAX_EXTRA_TASKS + JobProcessPool.SPARE,
                         config.memory(),
                         conditions.isIdleOnly() ? ProcessPriority.LOWEST : ProcessPriority.USUAL,
-                        !config.alone(),
+                        keepsInputs,
                         keys == null || !keys.member().isLender()));
         WorkerNode node;
         try {

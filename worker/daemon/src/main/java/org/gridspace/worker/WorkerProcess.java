@@ -83,7 +83,7 @@ public final class WorkerProcess {
         WorkerNode node;
         try {
             node = config.alone()
-                    ? new ProgramWorker(out::println, space).start(config, null, arguments.missingFileNotice())
+                    ? new ProgramWorker(out::println, space, false).start(config, null, arguments.missingFileNotice())
                     : WorkerNode.start(config);
         } catch (PolicyProblem e) {
             err.println(e.getMessage());

@@ -12,7 +12,7 @@ class FakeInputDisk implements InputDisk {
     volatile long freeBytes = Long.MAX_VALUE;
     volatile long freeFiles = Long.MAX_VALUE;
 
-    volatile InputIndex index = new InputIndex(null);
+    volatile InputIndex index = new InputIndex(null, true);
 
     FakeInputDisk(Path folder) {
         this.folder = folder;

@@ -344,7 +344,7 @@ class InputCacheTest {
 
     @Test
     void borrow_inTheNextWorker_reusesOnlyIntactInputs(@TempDir Path index, @TempDir Path made) throws Exception {
-        disk.index = new InputIndex(index);
+        disk.index = new InputIndex(index, true);
         InputCache before = disk.cache(threads);
         InputKey intact = stored(made);
         InputKey damaged = stored(2);
@@ -372,7 +372,7 @@ class InputCacheTest {
 
     @Test
     void borrow_inTheNextWorker_evictsEarlierInputsForRoom(@TempDir Path index) throws Exception {
-        disk.index = new InputIndex(index);
+        disk.index = new InputIndex(index, true);
         Path earlier = get(disk.cache(threads).borrow(stored(1), UUID.randomUUID(), pieces));
         disk.freeBytes = 2 * CHARGED;
 

@@ -76,7 +76,7 @@ class InputDownloadsTest {
 
     private FakeInputDisk disk(String name) {
         var made = new FakeInputDisk(folder.resolve(name));
-        made.index = new InputIndex(folder.resolve(name + "-index"));
+        made.index = new InputIndex(folder.resolve(name + "-index"), true);
         return made;
     }
 

@@ -36,6 +36,20 @@ class TaskQueueTest {
     }
 
     @Test
+    void room_afterTasksOf100Milliseconds_growsOnlyIfTheSpaceIsDistant() throws InterruptedException {
+        for (long roundTripMillis : new long[] {1, 20}) {
+            var its = new TaskQueue(2, 2, 0);
+            for (int i = 0; i < 20; i++) {
+                its.offer(task());
+                its.done(its.take(), 100_000_000);
+                its.recordRoundTrip(roundTripMillis * 1_000_000);
+            }
+
+            assertThat(its.freeCapacity()).isEqualTo(roundTripMillis == 1 ? 2 : 4);
+        }
+    }
+
+    @Test
     void awaitSlots_twoTasksThatEachNeedBothSlots_runOneAfterTheOther() throws Exception {
         var line = new TaskQueue(2, 4, 0);
         line.offer(task());

@@ -84,7 +84,7 @@ class WorkerFaultIT {
         final TaskQueue line = WorkerCore.line(2, 2, true);
         final FaultHandler faults = FaultHandler.create("faulty", line, new CrashJournal(null, "", ""), () -> {});
         final ExecutorService threads = WorkerCore.newBlockingExecutor();
-        final JobProcessPool pool = new JobProcessPool(sandbox, line::runLimit, null, threads);
+        final JobProcessPool pool = new JobProcessPool(sandbox, line::runLimit, null, true, threads);
         final InputDownloads downloads = disk.downloads(threads);
         final WorkerCore core;
         volatile int throwsOnTask = -1;

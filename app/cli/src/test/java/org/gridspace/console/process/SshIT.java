@@ -114,7 +114,7 @@ class SshIT {
     }
 
     @Test
-    void each_sendsAndReturnsFilesOfAnyName() throws Exception {
+    void each_sendsAndReturnsFilesOfAnyName_andSendsItsJarsOnce() throws Exception {
         Files.writeString(lab.work().resolve("it's $(a) b.in"), "text ");
         try (Launched each = lab.gridspace(
                 "each",
@@ -130,6 +130,11 @@ class SshIT {
             assertThat(each.awaitExit(Lab.PATIENCE)).as("%s", each.err()).isZero();
             assertThat(each.err()).isEmpty();
             assertThat(lab.work().resolve("it's $(a) b.out")).hasContent("text m2");
+        }
+        long before = sentBytes();
+        try (Launched again = lab.gridspace("each", "--ssh", "m2", "true", ":::", "1")) {
+            assertThat(again.awaitExit(Lab.PATIENCE)).isZero();
+            assertThat(sentBytes() - before).as("the jars are cached").isLessThan(1 << 20);
         }
     }
 
@@ -186,9 +191,11 @@ class SshIT {
                 assertThat(each.out()).containsExactly("m1");
             }
             String link = String.join(" ", up.err()).replaceFirst(".*(http://\\S+).*", "$1");
-            assertThat(lab.run("curl -sL -b '' -c cookies '" + link + "' > /dev/null; curl -s -b cookies "
-                            + link.replaceFirst("(:\\d+).*", "$1/api/grid")))
-                    .contains("\"m1\"");
+            String console = link.replaceFirst("/#.*", "");
+            lab.run("curl -s -c cookies --json '{\"key\":\"" + link.replaceFirst(".*k=", "") + "\"}' " + console
+                    + "/api/unlock");
+            await().untilAsserted(() -> assertThat(lab.run("curl -s -b cookies " + console + "/api/grid"))
+                    .contains("\"m1\""));
 
             String probe = "for port in $(ss -Hltn | grep -v :22 | sed -E \"s/.*:([0-9]+) .*/\\1/\"); do"
                     + " timeout 3 setpriv --reuid=USER bash -c \"cat < /dev/tcp/127.0.0.1/$port\"; echo $?; done";

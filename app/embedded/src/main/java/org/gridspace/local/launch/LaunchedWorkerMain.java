@@ -155,7 +155,8 @@ public final class LaunchedWorkerMain {
                 "local");
         return new ProgramWorker(
                         tunnel::sendLine,
-                        CompletableFuture.completedFuture(new RemoteSpace(space, null, Identity.ANONYMOUS)))
+                        CompletableFuture.completedFuture(new RemoteSpace(space, null, Identity.ANONYMOUS)),
+                        true)
                 .start(config, peers(given), access.missingFileNotice().orElse(null));
     }
 

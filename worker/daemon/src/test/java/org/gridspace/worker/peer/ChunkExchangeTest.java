@@ -140,7 +140,7 @@ class ChunkExchangeTest extends SwarmScenario {
                     misbehave(closing(socket), fault);
                 }));
         directory(data)
-                .add(new InetSocketAddress(LOOPBACK, peer.getLocalPort()), UUID.randomUUID())
+                .add(new InetSocketAddress(LOOPBACK, peer.getLocalPort()), UUID.randomUUID(), null)
                 .join();
         Worker worker = worker();
 
@@ -204,12 +204,12 @@ class ChunkExchangeTest extends SwarmScenario {
         Data data = sentBefore(SMALL, SMALL);
         HolderDirectory directory = directory(data);
         directory
-                .add(new InetSocketAddress(LOOPBACK, PortReservations.reserve()), UUID.randomUUID())
+                .add(new InetSocketAddress(LOOPBACK, PortReservations.reserve()), UUID.randomUUID(), null)
                 .join();
         for (int i = 0; i < PeerSelector.MAX_PEERS; i++) {
             ServerSocket silent = closing(new ServerSocket(0, 0, LOOPBACK));
             directory
-                    .add(new InetSocketAddress(LOOPBACK, silent.getLocalPort()), UUID.randomUUID())
+                    .add(new InetSocketAddress(LOOPBACK, silent.getLocalPort()), UUID.randomUUID(), null)
                     .join();
         }
         master.write(ChunkHolderEntry.template(job, ChunkList.contentName(data.blobs())), 60_000)
@@ -228,7 +228,7 @@ class ChunkExchangeTest extends SwarmScenario {
         HolderDirectory directory = directory(data);
         for (int i = 0; i < 100; i++) {
             directory
-                    .add(new InetSocketAddress(LOOPBACK, 2_000 + i), UUID.randomUUID())
+                    .add(new InetSocketAddress(LOOPBACK, 2_000 + i), UUID.randomUUID(), null)
                     .join();
         }
         assertThat(directory.sample().join()).hasSizeLessThan(100);
