@@ -46,6 +46,11 @@ final class ElementCounters {
             return sum(returned + failed, cancelled);
         }
 
+        /** Returns the counts with all unfinished elements cancelled, because their mapping or job has ended. */
+        Counts closed() {
+            return new Counts(total, true, returned, failed, total - returned - failed, tasks, 0);
+        }
+
         ElementCountEntry toEntry(UUID job) {
             var entry = new ElementCountEntry();
             entry.ofJob = job;
@@ -78,8 +83,7 @@ final class ElementCounters {
                 hasEnded = true;
                 Counts last = running.remove(this);
                 if (last != null) {
-                    ended = new Counts(last.total, true, last.returned, last.failed, last.total - last.done(), 0, 0)
-                            .plus(ended);
+                    ended = last.closed().plus(ended);
                 }
             }
         }

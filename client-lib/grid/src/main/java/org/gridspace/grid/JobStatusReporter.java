@@ -177,7 +177,7 @@ final class JobStatusReporter {
     private CompletableFuture<SpaceLease> write(TaskCounters.Counts present, DualClockTime now) {
         ElementCounters.Counts elements = present.elements();
         if (elements != null) { // first, so that a reader of the status finds counts that are at least as new
-            elementCounts.write(elements.toEntry(job));
+            elementCounts.write((over ? elements.closed() : elements).toEntry(job));
         }
         StatusEntry entry = StatusEntry.template(job);
         entry.name = name;

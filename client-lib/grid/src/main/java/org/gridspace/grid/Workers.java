@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
@@ -34,6 +35,8 @@ public final class Workers {
     private static final int MAX_SLOTS = 512;
     private static final long MIN_MEMORY = 64L << 20;
     private static final int MAX_POLICY_BYTES = 256 << 10;
+    private static final Pattern SEVERAL_TASKS = Pattern.compile(" (-n|--ntasks|--ntasks-per-node)[ =]?(?!1 )\\d");
+    private static final Pattern REDIRECTION = Pattern.compile(" (-[io]|-l |--(input|output|label|pty)[ =])");
 
     private final LaunchSettings settings;
 
@@ -69,6 +72,13 @@ public final class Workers {
      * @return the workers
      */
     public static Workers slurm(String... options) {
+        String all = " " + String.join(" ", options) + " ";
+        require(
+                !SEVERAL_TASKS.matcher(all).find(),
+                "a Slurm worker is one task; ask for its cores with -c, and set the number of workers instead of -n");
+        require(
+                !REDIRECTION.matcher(all).find(),
+                "a Slurm worker needs the input and output of srun, so -i, -o, -l and --pty cannot be used");
         return of(Kind.SLURM, List.of(options));
     }
 

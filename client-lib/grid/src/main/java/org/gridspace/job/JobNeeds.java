@@ -124,8 +124,9 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
         } else if (!worker.containsKey(MEMORY)) {
             return Optional.of("runs an earlier release");
         } else if (number(worker, MEMORY) < memoryBytes) {
-            return Optional.of("gives a task only " + (number(worker, MEMORY) >> 20) + " MiB instead of "
-                    + (memoryBytes >> 20) + " MiB (the memory limit in its policy, or --memory)");
+            return Optional.of(
+                    "gives a task only " + (number(worker, MEMORY) >> 20) + " MiB instead of " + (memoryBytes >> 20)
+                            + " MiB (the memory limit in its policy, or --memory; --worker-memory for a launched worker)");
         }
         if (number(worker, PROGRAM_MEMORY) > 0 && number(worker, PROGRAM_MEMORY) < programBytes()) {
             return Optional.of("gives programs only " + (number(worker, PROGRAM_MEMORY) >> 20)

@@ -24,6 +24,16 @@ class WorkersTest {
         assertThatIllegalArgumentException().isThrownBy(() -> Workers.slurm().via(host));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"-n 2", "-n32", "--ntasks=10", "-o log", "--output=log", "--pty"})
+    void slurmOption_thatWouldBreakThePipe_isRefused(String option) {
+        assertThat(Workers.slurm("-n", "1", "--overcommit", "--licenses=a")
+                        .settings()
+                        .list(Key.WORDS))
+                .hasSize(4);
+        assertThatIllegalArgumentException().isThrownBy(() -> Workers.slurm(option.split(" ")));
+    }
+
     @Test
     void settings_surviveTheirLineAndLeaveTheOriginalUnchanged() {
         Workers plain = Workers.slurm("--comment", "a&b=c\n", "");

@@ -37,6 +37,11 @@ final class AccessOptions {
                     "Run those tasks without a sandbox, with your files, environment, network and programs. Default: off.")
     private boolean unconfined;
 
+    /** Returns whether tasks may start programs. */
+    boolean allowsPrograms() {
+        return programs || unconfined;
+    }
+
     /** Gives the access to all grids that this process starts. */
     CommandLineAccess install(LaunchOptions launch) {
         CommandLineAccess access = CommandLineAccess.install(read, write, unconfined, programs);

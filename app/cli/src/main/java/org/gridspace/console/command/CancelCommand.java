@@ -96,6 +96,7 @@ public final class CancelCommand extends BaseCommand {
      * keep running the tasks for a while. Most programs then exit by themselves.
      */
     private void end(BackgroundRunRegistry.Run run, ProcessHandle process) throws Exception {
+        run.tracker().ifPresent(network::preferTracker);
         try (GridLookup grid = network.lookup(err())) {
             for (JobSummary its : JobListing.in(grid, null).all()) {
                 if (its.job().equals(run.id())) {

@@ -51,6 +51,10 @@ public final class JobsCommand extends BaseCommand {
         List<BackgroundRunRegistry.Run> runs = BackgroundRunRegistry.ofThisUser().all().stream()
                 .filter(run -> space == null && run.alive().isPresent())
                 .toList();
+        runs.stream()
+                .flatMap(run -> run.tracker().stream())
+                .reduce((older, later) -> later)
+                .ifPresent(network::preferTracker);
         JobListing jobs = jobs(runs);
         List<JobSummary> shown =
                 jobs.all().stream().filter(job -> all || job.isOpen()).toList();

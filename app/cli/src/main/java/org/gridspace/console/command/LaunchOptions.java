@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.common.DurationParser;
 import org.gridspace.grid.Workers;
+import org.gridspace.policy.PolicyFile;
+import org.gridspace.policy.PolicyProblem;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
@@ -147,12 +149,15 @@ final class LaunchOptions {
      * @param namesGrid whether other options select an existing grid
      */
     @Nullable
-    Workers workers(boolean namesGrid) {
+    Workers workers(boolean namesGrid) throws PolicyProblem {
         if (isGiven() && namesGrid) {
             throw UsageErrors.of(
                     NAMES
                             + " start a grid of their own, so they cannot be combined with options that select a grid or space");
         } else if (isGiven()) {
+            if (policy != null) {
+                PolicyFile.read(policy); // names the file and the place of a mistake, before any machine is asked
+            }
             return UsageErrors.validate(() -> configure(place()));
         } else if (Stream.of(count, idleTimeout, slots, memory, policy, java).anyMatch(value -> value != null)
                 || !labels.isEmpty()

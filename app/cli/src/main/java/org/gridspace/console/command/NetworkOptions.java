@@ -97,4 +97,11 @@ class NetworkOptions extends BindOptions {
     boolean isNamed() {
         return !trackers.isEmpty() || !peers.isEmpty();
     }
+
+    /** Selects the tracker of a launched grid, unless the options, a node or credentials select another grid. */
+    final void preferTracker(String address) {
+        if (!isNamed() && NodeCard.find().isEmpty() && ProcessCredentials.ofProcess() == null) {
+            trackers = List.of(address);
+        }
+    }
 }

@@ -2,6 +2,7 @@ package org.gridspace.console.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.util.List;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.console.outcome.ExitCode;
@@ -46,7 +47,7 @@ final class ProgramGridSelector implements AutoCloseable {
     }
 
     /** Starts a grid with workers on other machines. If none can be started, the process exits, because no program on that grid can finish. */
-    static ProgramGridSelector launch(String command, Workers workers, PrintWriter err) {
+    static ProgramGridSelector launch(String command, Workers workers, PrintWriter err) throws IOException {
         CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(EmbeddedGrid.launch(List.of(workers)));
         own.get().ready().exceptionally(failure -> {
             err.println("gridspace " + command + ": no worker could be started");
@@ -54,7 +55,9 @@ final class ProgramGridSelector implements AutoCloseable {
             DaemonThreads.start("gridspace-exit", () -> System.exit(ExitCode.UNREACHABLE.number()));
             return null;
         });
-        return new ProgramGridSelector("local", own.get().uri(), own, ProgramConsole.NONE);
+        var selector = new ProgramGridSelector("local", own.get().uri(), own, ProgramConsole.NONE);
+        BackgroundRunRegistry.ofThisUser().recordTracker(selector.tracker());
+        return selector;
     }
 
     /** Joins a grid without naming a space, or starts a local grid with two workers if no tracker responds. */
@@ -125,7 +128,8 @@ final class ProgramGridSelector implements AutoCloseable {
             String command, GridLookup lookup, String name, @Nullable CloseOnShutdown<?> own, PrintWriter err)
             throws IOException, InterruptedException {
         lookup.awaitSpace(name);
-        if (lookup.members(MemberQuery.WORKERS.sample(1)).isEmpty()) {
+        if (!name.equals("local")
+                && lookup.members(MemberQuery.WORKERS.sample(1)).isEmpty()) { // an embedded grid starts its own
             err.println("gridspace " + command
                     + ": the grid has no workers yet; waiting for one (start one with `gridspace worker`)");
         }
@@ -136,6 +140,11 @@ final class ProgramGridSelector implements AutoCloseable {
     /** Returns the name of the space. */
     String space() {
         return space;
+    }
+
+    /** Returns the address of the tracker in {@link #uri}. */
+    String tracker() {
+        return URI.create(uri).getAuthority();
     }
 
     /** Returns the URI to pass to {@code Grid.connect}. */

@@ -43,10 +43,13 @@ public final class WorkersUpCommand extends BaseCommand {
         }
         String keys = ProcessCredentials.ofProcess() == null ? "" : ProcessCredentials.VARIABLE + "=none ";
         try (ProgramGridSelector grid = ProgramGridSelector.launch("workers up", workers, err())) {
-            String options = "--tracker " + grid.uri().replaceAll("jini://|/local", "") + " --space " + grid.space();
+            String options = "--tracker " + grid.tracker() + " --space " + grid.space();
             return ServiceLifecycle.serve(out(), "workers " + grid.space() + " " + grid.uri(), () -> {
                 out().println("  " + keys + "gridspace run " + options + " PROGRAM");
-                out().println("  " + keys + "gridspace each " + options + " COMMAND");
+                out().println("  " + keys + "gridspace each " + options + " COMMAND"
+                        + (access.allowsPrograms() || launch.hasPolicy()
+                                ? ""
+                                : "    # only after a restart with --unconfined or --programs"));
                 out().println("  " + keys + "java -Dgridspace.uri=" + grid.uri() + " ...");
                 out().flush();
                 new CountDownLatch(1).await();

@@ -262,7 +262,7 @@ public final class EachRun {
                                 .filter("processes"::equals)
                                 .isPresent()) {
             throw new IllegalStateException(
-                    "a worker does not let your tasks start programs; start your workers with the bundled policy/programs.policy: "
+                    "a worker does not let your tasks start programs; start your workers with the bundled policy/programs.policy, or `workers up` with --programs: "
                             + failure.getMessage(),
                     failure);
         } else if (failure instanceof GridUnavailable) {

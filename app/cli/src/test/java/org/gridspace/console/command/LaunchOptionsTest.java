@@ -11,30 +11,30 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class LaunchOptionsTest {
-    private static LaunchSettings parse(String... args) {
+    private static LaunchSettings parse(String... args) throws Exception {
         return CommandLine.populateCommand(new LaunchOptions(), args)
                 .workers(false)
                 .settings();
     }
 
     @Test
-    void slurm_takesOptionsAsItsValueAndSshAsItsLogin() {
+    void slurm_takesOptionsAsItsValueAndSshAsItsLogin() throws Exception {
         LaunchSettings settings = parse(
                 "--slurm",
-                "--label -c 32 --comment=\"it's \\\"it\\\"\" '$x y' a\\ b ''",
+                "--slots -c 32 --comment=\"it's \\\"it\\\"\" '$x y' a\\ b ''",
                 "--ssh",
                 "login",
                 "--workers",
                 "0..20");
 
         assertThat(settings.list(Key.WORDS))
-                .containsExactly("--label", "-c", "32", "--comment=it's \"it\"", "$x y", "a b", "");
+                .containsExactly("--slots", "-c", "32", "--comment=it's \"it\"", "$x y", "a b", "");
         assertThat(settings.text(Key.VIA)).contains("login");
         assertThat(settings.number(Key.MAX, 0)).isEqualTo(20);
     }
 
     @Test
-    void ssh_collectsAllHosts() {
+    void ssh_collectsAllHosts() throws Exception {
         assertThat(parse("--ssh", "attic, elm", "--ssh=ada@oak").list(Key.WORDS))
                 .containsExactly("attic", "elm", "ada@oak");
     }

@@ -3,11 +3,22 @@ package org.gridspace.console.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.awt.image.BufferedImage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
+import org.gridspace.examples.thumbnails.Thumbnails;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.Workers;
+import org.gridspace.task.GridFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,6 +63,8 @@ class SshIT {
                 }
             }
             """;
+
+    private static final boolean IS_LARGE = "large".equals(System.getProperty("files"));
 
     private Lab lab;
 
@@ -138,6 +151,85 @@ class SshIT {
         }
     }
 
+    /** With {@code -Dfiles=large}, the output has 3 GiB. */
+    @Test
+    void largeOutput_comesBack() throws Exception {
+        long bytes = IS_LARGE ? 3L << 30 : 30 << 20;
+        try (Launched each = lab.gridspace(
+                "each", "--ssh", "m1", "--return", "{}", "yes | head -c " + bytes + " > {}", ":::", "large")) {
+            assertThat(each.awaitExit(Launched.LONGEST)).as("%s", each.err()).isZero();
+            assertThat(lab.run("yes | head -c " + bytes + " | cmp - large && rm large && echo equal"))
+                    .isEqualTo("equal");
+        }
+    }
+
+    /** Makes the given number of thumbnails twice: in a loop, and on two machines. */
+    public static final class ThumbnailProgram {
+        public static void main(String[] args) throws Exception {
+            var random = new Random(1);
+            Path pictures = Files.createDirectory(Path.of("pictures"));
+            for (int i = 0; i < Integer.parseInt(args[0]); i++) {
+                var image = new BufferedImage(500, 300, BufferedImage.TYPE_INT_RGB);
+                image.setRGB(0, 0, 500, 300, random.ints(500 * 300).toArray(), 0, 500);
+                ImageIO.write(image, "bmp", pictures.resolve(i + ".bmp").toFile());
+            }
+            for (GridFile picture : GridFile.list(pictures, "*").toList()) {
+                Thumbnails.of(picture, 400).saveIn(Path.of("expected"));
+            }
+            try (Grid grid = Grid.launch(Workers.ssh("m1", "m2").slots(1));
+                    GridExecutor pool = grid.executor("thumbnails")) {
+                pool.map(GridFile.list(pictures, "*"), picture -> Thumbnails.of(picture, 400)).stream()
+                        .forEach(thumbnail -> thumbnail.saveIn(Path.of("thumbnails")));
+            }
+        }
+    }
+
+    @Test
+    void thumbnails_whileAWorkerIsKilled_areNeverSeenIncomplete() throws Exception {
+        Path made = lab.work().resolve("thumbnails");
+        Set<String> seen = new HashSet<>();
+        try (Launched program = lab.start(ThumbnailProgram.class, IS_LARGE ? "3000" : "200")) {
+            await().atMost(Launched.LONGEST).pollInterval(Duration.ofMillis(2)).until(() -> {
+                boolean hasEnded = !program.process().isAlive();
+                for (String name : Objects.requireNonNullElse(made.toFile().list(), new String[0])) {
+                    if (!name.startsWith(".") && seen.add(name)) {
+                        assertThat(made.resolve(name))
+                                .hasSameBinaryContentAs(
+                                        lab.work().resolve("expected").resolve(name));
+                        if (seen.size() == 20) {
+                            lab.run("pkill -KILL -o -u tester -f LaunchedWorkerMain");
+                        }
+                    }
+                }
+                return hasEnded;
+            });
+
+            assertThat(program.awaitExit(Lab.PATIENCE)).as("%s", program.err()).isZero();
+            assertThat(program.err()).anyMatch(line -> line.contains("lost a worker"));
+            assertThat(made.toFile().list()).hasSize(IS_LARGE ? 3_000 : 200).containsOnlyOnceElementsOf(seen);
+        }
+    }
+
+    @Test
+    void detachedProgram_isListedWithItsJobAndCanBeCancelled() throws Exception {
+        try (Launched run = lab.gridspace("run", "--ssh", "m1", "--detach", "primes", "--limit", "1e11")) {
+            assertThat(run.awaitExit(Lab.PATIENCE)).as("%s", run.err()).isZero();
+            String id = run.out().get(0).split(" ")[0];
+            await().until(() -> Files.exists(lab.work().resolveSibling("home/runs"))
+                    && !lab.run("cat ../home/runs/*.tracker 2> /dev/null").isEmpty());
+            await().untilAsserted(() -> {
+                try (Launched jobs = lab.gridspace("jobs")) {
+                    jobs.awaitExit(Lab.PATIENCE);
+                    assertThat(jobs.out()).anyMatch(line -> line.contains(" local ") && line.contains("open"));
+                }
+            });
+            try (Launched cancel = lab.gridspace("cancel", id)) {
+                assertThat(cancel.awaitExit(Lab.PATIENCE)).isZero();
+                assertThat(cancel.out()).singleElement().asString().endsWith("was cancelled");
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"pkill -KILL -x ssh", "ip link set m1 down"})
     void cutConnection_losesAndDoublesNothing(String cut) throws Exception {
@@ -208,7 +300,7 @@ class SshIT {
             assertThat(
                             lab.on(
                                     "m1",
-                                    "setpriv --reuid=nobody --regid=nogroup --clear-groups find /tmp /home/tester -type f -readable ! -name .bashrc 2> /dev/null | grep -v /runtime-"))
+                                    "setpriv --reuid=nobody --regid=nogroup --clear-groups find /tmp /home/tester -type f -readable ! -name .bashrc ! -name once 2> /dev/null | grep -v /runtime-"))
                     .isEmpty();
             assertThat(lab.run("ps -u tester -o args="))
                     .contains("LaunchedWorkerMain")

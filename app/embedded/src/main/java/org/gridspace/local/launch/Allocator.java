@@ -27,7 +27,7 @@ sealed interface Allocator {
     /** Returns the command that waits for the allocation and runs a shell in it. */
     String start(String name);
 
-    /** Returns the command that gives up the allocation, if ending its shell's input does not. */
+    /** Returns the command that gives up the allocation, if ending its shell's input does not. It is repeated each second, and {@code gs_round} counts how often. */
     String cancel(String name);
 
     /** Returns the command that prints why the allocation has not started. */
@@ -45,7 +45,10 @@ sealed interface Allocator {
                 trap 'exit 1' USR1
                 exec 3<&0
                 say ALLOCATING
-                { cat <&3; exec > /dev/null; while :; do %s; sleep 1; kill -0 $$ || break; done; } 2> /dev/null | { %s; kill -USR1 $$; } &
+                {
+                  trap '' TERM; cat <&3; exec > /dev/null; gs_round=0
+                  while :; do %s; sleep 1; kill -0 $$ || break; gs_round=$((gs_round + 1)); done
+                } 2> /dev/null | { %s; kill -USR1 $$; } &
                 wait
                 exit 1""".formatted(cancel(name), start(name));
     }
@@ -60,7 +63,7 @@ sealed interface Allocator {
 
         @Override
         public String cancel(String name) {
-            return "scancel -t PENDING -n " + name;
+            return "scancel $([ $gs_round -ge 5 ] || echo -t PENDING) -n " + name;
         }
 
         @Override

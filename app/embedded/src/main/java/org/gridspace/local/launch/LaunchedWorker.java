@@ -11,6 +11,7 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.launch.LaunchSettings;
+import org.gridspace.grid.launch.LaunchSettings.Key;
 import org.gridspace.local.launch.ScalingPolicy.Stage;
 import org.gridspace.local.worker.WorkerLogLine;
 import org.gridspace.vocabulary.Timeout;
@@ -138,14 +139,20 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
     private String remedy() {
         return step == Step.LOGIN
                 ? machine.remedy()
-                : step == Step.ALLOCATION ? allocator.orElseThrow().remedy() : "Check that Java can run there";
+                : step == Step.ALLOCATION
+                        ? allocator.orElseThrow().remedy()
+                                + settings.text(Key.VIA)
+                                        .map(login -> " on " + login)
+                                        .orElse("")
+                        : "Check that Java can run there";
     }
 
     /** Each worker of a cluster tends to print the same warnings. */
     private boolean log(String line) {
         WorkerLogLine entry = step.compareTo(Step.INSTALLATION) < 0
                 ? null
-                : WorkerLogLine.parse(line).orElse(null);
+                : WorkerLogLine.parse(line.replaceFirst("^(\\w+ )org\\.gridspace\\.\\S+: ", "$1"))
+                        .orElse(null);
         if (entry != null && entry.level() == Level.WARNING && step != Step.READY) {
             launch.warnOnce(machine, entry.text());
         } else if (entry != null) {
@@ -180,7 +187,7 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
             endLogin();
         } else if (open != null && running != null && open.silentMillis() > limit) {
             failure = "it has not answered for " + limit / 1_000 + " s";
-            machine.fellSilent(seat);
+
             running.kill();
         }
     }
@@ -235,7 +242,9 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
     @Override
     public Stage stage() {
         boolean isStalled = hasAlternative && step == Step.LOGIN && stepMillis() > SLOW_LOGIN_MILLIS;
-        return isRetiring || isStalled ? Stage.LEAVING : step == Step.READY ? Stage.READY : Stage.STARTING;
+        return isRetiring
+                ? Stage.LEAVING
+                : isStalled ? Stage.STALLED : step == Step.READY ? Stage.READY : Stage.STARTING;
     }
 
     @Override

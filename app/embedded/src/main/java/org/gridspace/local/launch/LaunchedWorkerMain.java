@@ -65,6 +65,8 @@ public final class LaunchedWorkerMain {
     private static final long MAX_RETIREMENT_MILLIS = 60_000;
     private static final long EXIT_BEFORE_END_MILLIS = 3_000;
     private static final long MAX_EXIT_MILLIS = 5_000;
+    private static final String MISSING_FILE =
+            "a task has not found a file on this worker's machine. To send one from the program's machine, pass it to the task as a GridFile";
     private static final int BACKLOG = 128;
 
     private final Tunnel tunnel;
@@ -157,7 +159,7 @@ public final class LaunchedWorkerMain {
                         tunnel::sendLine,
                         CompletableFuture.completedFuture(new RemoteSpace(space, null, Identity.ANONYMOUS)),
                         true)
-                .start(config, peers(given), access.missingFileNotice().orElse(null));
+                .start(config, peers(given), access.missingFileNotice().orElse(MISSING_FILE));
     }
 
     private static LocalOptions accessOptions(LaunchSettings given) {

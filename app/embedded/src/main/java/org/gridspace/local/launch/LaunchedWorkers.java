@@ -115,7 +115,8 @@ public final class LaunchedWorkers implements GridWorkers {
                     groups.stream().flatMap(group -> group.machines().stream()).toList();
             if (workers().anyMatch(worker -> worker.step() == LaunchedWorker.Step.READY)) {
                 ready.complete(null);
-            } else if (machines.stream().allMatch(Machine::isHopeless)) {
+            } else if (machines.stream().allMatch(Machine::isHopeless)
+                    && workers().findAny().isEmpty()) {
                 ready.completeExceptionally(new IOException(
                         "cannot start any worker; " + machines.get(0).name() + ": "
                                 + Shell.printable(machines.get(0).failure())));
@@ -137,7 +138,7 @@ public final class LaunchedWorkers implements GridWorkers {
                                 + (want.needs().labels().isEmpty()
                                         ? ""
                                         : "the labels " + want.needs().labels() + " and ")
-                                + "the memory, slots, Java and sandbox that their job needs");
+                                + "the memory, slots, Java and sandbox that their job needs. Set the options label, slots, java or (as --worker-memory) memory of the workers");
             }
         }
     }

@@ -2,7 +2,9 @@ package org.gridspace.local.launch;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.gridspace.common.Backoff;
+import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.launch.LaunchSettings;
 import org.gridspace.grid.launch.LaunchSettings.Key;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,8 @@ final class Machine {
     private final List<String> command;
     private final @Nullable SharedLogin login;
     private final String remedy;
-    private boolean hasWorked;
+    private @Nullable MemberInfo sample;
+    private long failedAtMillis = Long.MIN_VALUE;
     private int failedStarts;
     private long delayMillis;
     private long retryAtMillis = Long.MIN_VALUE;
@@ -41,7 +44,7 @@ final class Machine {
         return switch (settings.kind()) {
             case SSH ->
                 words.stream()
-                        .map(host -> new Machine(host, List.of("ssh", "-T", host, "sh"), null, sshRemedy(host)))
+                        .map(host -> new Machine(host, SharedLogin.ssh(host), null, sshRemedy(host)))
                         .toList();
             case SLURM -> cluster("Slurm", settings);
             case KUBERNETES -> cluster("Kubernetes", settings);
@@ -75,21 +78,20 @@ final class Machine {
         return login == null ? command : login.shellFor(seat);
     }
 
-    /** Records that a worker has fallen silent. */
-    void fellSilent(int seat) {
-        if (login != null) {
-            login.drop(seat);
-        }
-    }
-
     boolean mayStart(long nowMillis) {
         return nowMillis >= retryAtMillis;
     }
 
-    /** Records that a worker has become ready. */
-    void worked() {
-        hasWorked = true;
+    /** Records that a worker has become ready. Its description stands for the workers to come. */
+    void worked(MemberInfo worker) {
+        retryAtMillis = isHopeless() ? Long.MIN_VALUE : retryAtMillis;
         failedStarts = 0;
+        sample = worker;
+    }
+
+    /** Returns the description of the latest worker, if one has started. */
+    Optional<MemberInfo> sample() {
+        return Optional.ofNullable(sample);
     }
 
     /** Records that a worker has ended unexpectedly. The delay of the next start grows unless it has lived for a while. */
@@ -98,9 +100,13 @@ final class Machine {
         retryAtMillis = nowMillis + (isHopeless() ? HOPELESS_RETRY_MILLIS : delayMillis);
     }
 
-    /** Records that a worker could not be started, and returns whether the previous start had not failed too. */
-    boolean failedToStart(String reason, long nowMillis) {
+    /** Records that a worker could not be started, and returns whether that is the first failure in a row. Simultaneous starts count once. */
+    boolean failedToStart(String reason, long ageMillis, long nowMillis) {
+        if (nowMillis - ageMillis < failedAtMillis) {
+            return false;
+        }
         failure = reason;
+        failedAtMillis = nowMillis;
         failedStarts++;
         lostWorker(0, nowMillis);
         return failedStarts == 1;
@@ -108,7 +114,7 @@ final class Machine {
 
     /** Returns whether several starts have failed, and none has succeeded. */
     boolean isHopeless() {
-        return !hasWorked && failedStarts >= MAX_FAILED_STARTS;
+        return sample == null && failedStarts >= MAX_FAILED_STARTS;
     }
 
     /** Returns the reason for the last failed start, or an empty string. */

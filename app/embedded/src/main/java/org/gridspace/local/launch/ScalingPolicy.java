@@ -10,9 +10,11 @@ record ScalingPolicy(int min, int max, long idleMillis) {
 
     /** The stages of a worker. */
     enum Stage {
+        /** Its machine does not answer, so another one may take its place. */
+        STALLED,
         STARTING,
         READY,
-        /** It is retiring, or its machine does not answer. It counts only toward the maximum. */
+        /** It is retiring, and counts only toward the maximum. */
         LEAVING
     }
 
@@ -47,12 +49,18 @@ record ScalingPolicy(int min, int max, long idleMillis) {
             long certain = demand.waitingSlots() / 2 + 1;
             wanted = Math.max(wanted, Math.min(active, (certain + slotsEach - 1) / slotsEach - starting));
         }
-        return (int) Math.max(0, Math.min(wanted, max - workers.size()));
+        return (int) Math.max(0, Math.min(wanted, max - active - count(workers, Stage.LEAVING)));
     }
 
     /** Returns the workers above the minimum that have had no use for the idle time, beginning with those that have not started yet. */
     <W extends Worker> List<W> toRetire(List<W> workers, Demand demand) {
-        if (demand.waitingSlots() > 0) {
+        long active = count(workers, Stage.STARTING) + count(workers, Stage.READY);
+        if (active > max) { // a stalled machine has answered after all
+            return workers.stream()
+                    .filter(worker -> worker.stage() == Stage.STARTING)
+                    .limit(active - max)
+                    .toList();
+        } else if (demand.waitingSlots() > 0) {
             return List.of();
         }
         return workers.stream()

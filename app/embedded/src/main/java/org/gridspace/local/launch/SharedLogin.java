@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.gridspace.disk.Os;
 import org.gridspace.worker.sandbox.DirectoryTreeDeleter;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class SharedLogin implements AutoCloseable {
     private final Map<Integer, Shell> connections = new ConcurrentHashMap<>();
     private volatile @Nullable Path sockets;
     private volatile boolean isClosed;
+    private volatile @Nullable IOException failure;
 
     SharedLogin(String host) {
         this.host = host;
@@ -36,12 +38,41 @@ final class SharedLogin implements AutoCloseable {
      *
      * @param seat a small number that no other running worker has
      */
-    synchronized List<String> shellFor(int seat) throws IOException, InterruptedException {
+    List<String> shellFor(int seat) throws IOException, InterruptedException {
+        IOException earlier = failure;
+        synchronized (this) {
+            IOException latest = failure;
+            if (latest != null && !latest.equals(earlier)) { // the login for which this caller has waited
+                throw latest;
+            }
+            try {
+                return open(seat);
+            } catch (IOException e) {
+                failure = e;
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * Returns the command for a shell on a host. Like scp, it uses a shared connection but never provides one, which would end with its
+     * worker. It notices a dead link by itself. The first value of an option counts.
+     */
+    static List<String> ssh(String host, String... options) {
+        return Stream.of(
+                        List.of("ssh", "-T"),
+                        List.of(options),
+                        List.of("-o", "ControlMaster=no", "-o", "ServerAliveInterval=20", host, "sh"))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<String> open(int seat) throws IOException, InterruptedException {
         int number = seat / WORKERS_PER_CONNECTION;
         Shell open = connections.get(number);
         boolean isOpen = open != null && open.handle().isAlive();
         if (!isOpen && (Os.isWindows() || isSharedByUser())) { // ssh cannot share a connection on Windows
-            return List.of("ssh", "-T", host, "sh");
+            return ssh(host);
         }
         Path folder = sockets;
         if (folder == null) {
@@ -52,7 +83,7 @@ final class SharedLogin implements AutoCloseable {
         if (!isOpen) {
             Files.deleteIfExists(socket);
             var shell = new Shell(
-                    List.of("ssh", "-T", "-M", "-S", socket.toString(), "-o", "ControlPersist=no", host, "sh"),
+                    ssh(host, "-S", socket.toString(), "-o", "ControlMaster=yes", "-o", "ControlPersist=no"),
                     line -> false);
             connections.put(number, shell);
             if (isClosed) {
@@ -61,7 +92,7 @@ final class SharedLogin implements AutoCloseable {
             shell.run("say OPEN");
             shell.answer();
         }
-        return List.of("ssh", "-T", "-S", socket.toString(), "-o", "ControlMaster=no", host, "sh");
+        return ssh(host, "-S", socket.toString());
     }
 
     private boolean isSharedByUser() throws IOException, InterruptedException {
@@ -71,14 +102,6 @@ final class SharedLogin implements AutoCloseable {
                         .start()
                         .waitFor()
                 == 0;
-    }
-
-    /** Drops the connection of a worker that has fallen silent, so that its replacement does not use it. */
-    void drop(int seat) {
-        Shell open = connections.get(seat / WORKERS_PER_CONNECTION);
-        if (open != null) {
-            open.kill();
-        }
     }
 
     @Override

@@ -3,14 +3,15 @@ package org.gridspace.local.launch;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.discovery.WorkerNeeds;
 import org.gridspace.grid.launch.LaunchSettings;
@@ -19,7 +20,6 @@ import org.gridspace.grid.launch.LaunchSettings.Kind;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.WorkerFit;
 import org.gridspace.local.launch.LaunchedWorker.Step;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the workers of one {@code Workers} object running, as many as its {@link ScalingPolicy} wants, and reports their failures. Confined to
@@ -34,6 +34,7 @@ final class WorkerGroup {
 
     private static final long SLOW_LOGIN_MILLIS = 10_000;
     private static final long SLOW_ALLOCATION_MILLIS = 5_000;
+    private static final long SLOW_INSTALLATION_MILLIS = 60_000;
     private static final long QUERY_MILLIS = 60_000;
 
     private final Launch launch;
@@ -42,8 +43,7 @@ final class WorkerGroup {
     private final ScalingPolicy policy;
     private final List<LaunchedWorker> workers = new CopyOnWriteArrayList<>();
 
-    /** The description of the latest worker, which stands for those to come. */
-    private @Nullable MemberInfo sample;
+    private final Set<LaunchedWorker> counted = new HashSet<>(); // the ready workers that their machines know of
 
     private boolean wasWaiting;
     private long steadySinceMillis = Launch.nowMillis();
@@ -76,11 +76,15 @@ final class WorkerGroup {
 
     /** Returns whether the group's workers can be expected to run tasks with the given needs. */
     boolean fits(WorkerNeeds needs) {
-        return sample != null
-                ? new WorkerFit(sample.attributes(), false).meets(needs)
-                : needs.labels().stream()
+        return machines.stream().anyMatch(machine -> fits(machine, needs));
+    }
+
+    private boolean fits(Machine machine, WorkerNeeds needs) {
+        return machine.sample()
+                .map(sample -> new WorkerFit(sample.attributes(), false).meets(needs))
+                .orElseGet(() -> needs.labels().stream()
                         .allMatch(
-                                label -> settings.list(Key.LABELS).contains(label) || JobNeeds.isProgramMemory(label));
+                                label -> settings.list(Key.LABELS).contains(label) || JobNeeds.isProgramMemory(label)));
     }
 
     /** Starts and retires workers. Must be called at least once a second. */
@@ -96,8 +100,16 @@ final class WorkerGroup {
             steadySinceMillis = now;
         }
         var demand = new ScalingPolicy.Demand(waiting, now - steadySinceMillis);
-        long slotsEach = sample == null ? settings.number(Key.SLOTS, 0) : JobNeeds.number(sample.attributes(), "slots");
-        for (int count = policy.toStart(workers, demand, slotsEach); count > 0 && start(now); count--) {
+        long slotsEach = machines.stream()
+                .flatMap(machine -> machine.sample().stream())
+                .mapToLong(sample -> JobNeeds.number(sample.attributes(), "slots"))
+                .min()
+                .orElse(settings.number(Key.SLOTS, 0));
+        Predicate<Machine> isUseful = machine -> workers.size() < policy.min()
+                || waiting == 0
+                || wanted.wants().stream().anyMatch(want -> want.waiting() > 0 && fits(machine, want.needs()));
+        counted.retainAll(workers);
+        for (int count = policy.toStart(workers, demand, slotsEach); count > 0 && start(isUseful, now); count--) {
             steadySinceMillis = now;
         }
         policy.toRetire(workers, demand).forEach(LaunchedWorker::retire);
@@ -108,9 +120,8 @@ final class WorkerGroup {
         LaunchedWorker.Ending ending = worker.ending().orElse(null);
         if (ending == null) {
             worker.check();
-            worker.member().ifPresent(member -> sample = member);
-            if (worker.step() == Step.READY) {
-                machine.worked();
+            if (worker.step() == Step.READY && counted.add(worker)) {
+                worker.member().ifPresent(machine::worked);
             }
             reportWait(worker, now);
         } else if (worker.isRetiring()) {
@@ -120,7 +131,7 @@ final class WorkerGroup {
             if (worker.step() == Step.READY) {
                 machine.lostWorker(worker.ageMillis(), now);
                 Launch.warn(machine, "lost a worker: " + ending.reason() + ". Its tasks run again, and it is replaced");
-            } else if (machine.failedToStart(ending.reason(), now)) {
+            } else if (machine.failedToStart(ending.reason(), worker.ageMillis(), now)) {
                 Launch.warn(machine, "cannot start a worker: " + ending.reason());
             }
         }
@@ -129,6 +140,10 @@ final class WorkerGroup {
     private void reportWait(LaunchedWorker worker, long now) {
         if (worker.step() == Step.LOGIN && worker.stepMillis() > SLOW_LOGIN_MILLIS) {
             reportSilence(worker);
+        } else if (worker.step() == Step.INSTALLATION && worker.stepMillis() > SLOW_INSTALLATION_MILLIS) {
+            launch.warnOnce(
+                    worker.machine(),
+                    "a worker has been starting for a minute. Check the setup command, the home folder and the link");
         } else if (worker.step() == Step.ALLOCATION
                 && worker.stepMillis() > SLOW_ALLOCATION_MILLIS
                 && now >= nextQueryMillis
@@ -138,7 +153,12 @@ final class WorkerGroup {
                 try {
                     String reason = worker.whyWaiting();
                     if (!reason.isEmpty() && !worker.isRetiring()) {
-                        launch.warnOnce(worker.machine(), "a worker is waiting for its allocation: " + reason);
+                        launch.warnOnce(
+                                worker.machine(),
+                                "a worker is waiting for its allocation: " + reason
+                                        + (reason.matches("Partition(Config|\\w+Limit)")
+                                                ? ". The request exceeds what the partition allows; ask for less, or select another partition with -p"
+                                                : ""));
                     }
                 } catch (IOException | InterruptedException e) {
                     Launch.LOG.log(Level.DEBUG, "Cannot find out why an allocation is waiting", e);
@@ -175,10 +195,10 @@ final class WorkerGroup {
     }
 
     /** Starts a worker on the machine that has the fewest. One machine never makes up for another that fails. */
-    private boolean start(long now) {
+    private boolean start(Predicate<Machine> isUseful, long now) {
         int share = (policy.max() + machines.size() - 1) / machines.size();
         Machine machine = machines.stream()
-                .filter(each -> each.mayStart(now) && workersOn(each) < share)
+                .filter(each -> each.mayStart(now) && workersOn(each) < share && isUseful.test(each))
                 .min(Comparator.comparingLong(this::workersOn)
                         .thenComparing(each -> !each.failure().isEmpty()))
                 .orElse(null);

@@ -50,6 +50,15 @@ class ScalingPolicyTest {
     }
 
     @Test
+    void stalledWorker_leavesItsPlaceToAnother() {
+        var one = new ScalingPolicy(1, 1, 60_000);
+
+        assertThat(one.toStart(List.of(new Worker(Stage.STALLED, 0)), new Demand(0, 0), 0))
+                .isEqualTo(1);
+        assertThat(one.toRetire(List.of(BUSY, STARTING), new Demand(8, 0))).containsExactly(STARTING);
+    }
+
+    @Test
     void idleWorkers_retireOnlyWhileNothingWaits() {
         List<Worker> workers = List.of(IDLE, BUSY, new Worker(Stage.READY, 59_999), STARTING, LEAVING);
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.gridspace.disk.Os;
 
 /** Finds the files of a folder, and the parts of a text file. Stateless. */
 public final class FileSelection {
@@ -42,7 +43,7 @@ public final class FileSelection {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                 if (attributes.isRegularFile() && !isHidden(file) && matcher.matches(folder.relativize(file))) {
-                    names.add(FolderArchiver.relativeName(folder, file));
+                    names.add(Os.relativeName(folder, file));
                 }
                 return FileVisitResult.CONTINUE;
             }

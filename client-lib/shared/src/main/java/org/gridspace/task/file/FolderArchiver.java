@@ -19,6 +19,7 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import org.gridspace.disk.Os;
 
 /**
  * Writes a folder as an uncompressed zip stream and extracts it again. The same files always produce the same bytes.
@@ -99,10 +100,6 @@ public final class FolderArchiver {
         }
     }
 
-    static String relativeName(Path folder, Path file) {
-        return folder.relativize(file).toString().replace(folder.getFileSystem().getSeparator(), "/");
-    }
-
     /**
      * Writes the selected files and subfolders of a folder to the stream.
      *
@@ -115,7 +112,7 @@ public final class FolderArchiver {
         zip.setLevel(Deflater.NO_COMPRESSION);
         for (Path file : all) {
             checkDepth(file.getNameCount() - folder.getNameCount());
-            String name = relativeName(folder, file);
+            String name = Os.relativeName(folder, file);
             boolean isFolder = Files.isDirectory(file);
             ZipEntry entry = new ZipEntry(isFolder ? name + "/" : name);
             entry.setTimeLocal(FIXED_TIMESTAMP);
