@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import org.gridspace.annotation.SelfContained;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.code.ClassPathResolver;
 import org.gridspace.code.JobFiles;
@@ -68,24 +69,29 @@ final class ClassPathPublisher {
     synchronized JobFiles publish(ClassLoader loader, Class<?> task) {
         ClassPath published = byTaskClass
                 .computeIfAbsent(loader, unused -> new WeakHashMap<>())
-                .computeIfAbsent(
-                        task,
-                        unused -> byProgram
-                                .computeIfAbsent(loader, alsoUnused -> new HashMap<>())
-                                .computeIfAbsent(
-                                        isLocal ? OwnFileCriteria.UNKNOWN : OwnFileCriteria.of(task),
-                                        program -> upload(loader, program)));
+                .computeIfAbsent(task, unused -> classPathOf(loader, task));
         if (published.warning != null) {
             DifferenceWarnings.report(published.warning);
         }
         return published;
     }
 
-    private ClassPath upload(ClassLoader loader, OwnFileCriteria program) {
+    private ClassPath classPathOf(ClassLoader loader, Class<?> task) {
+        if (!isLocal && task.getNestHost().isAnnotationPresent(SelfContained.class)) {
+            return upload(loader, ClassPathResolver.ofSelfContained(task.getNestHost()), OwnFileCriteria.UNKNOWN);
+        }
+        return byProgram
+                .computeIfAbsent(loader, unused -> new HashMap<>())
+                .computeIfAbsent(
+                        isLocal ? OwnFileCriteria.UNKNOWN : OwnFileCriteria.of(task),
+                        program -> upload(loader, ClassPathResolver.of(loader), program));
+    }
+
+    private ClassPath upload(ClassLoader loader, List<URL> places, OwnFileCriteria program) {
         ObjectGraph.requireSupported();
         var loaded = new LoadedClassPath(loader);
         var classPath = new ClassPath(ProgramJvm.files(loader));
-        for (URL place : ClassPathResolver.of(loader)) {
+        for (URL place : places) {
             try {
                 classPath.add(place, program, loaded);
             } catch (IOException e) {

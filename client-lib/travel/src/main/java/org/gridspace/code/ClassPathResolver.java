@@ -50,11 +50,18 @@ public final class ClassPathResolver {
         OpenJars open = OpenJars.of(program);
         for (ClassLoader each : chain(program, isLaunched)) {
             boolean isGridspaceLoader = isLaunched && each == ClassPathResolver.class.getClassLoader();
-            for (URL place : isGridspaceLoader ? sharedLibraries(each) : entriesOf(each)) {
+            for (URL place : isGridspaceLoader ? placesOf(each, SHARED_LIBRARY_CLASSES) : entriesOf(each)) {
                 add(place, open, found);
             }
         }
         return List.copyOf(found);
+    }
+
+    /** Returns the entries of a class itself, of the client library and of Jini. */
+    public static List<URL> ofSelfContained(Class<?> task) {
+        List<String> names = new ArrayList<>(List.of(task.getName().replace('.', '/') + ".class"));
+        names.addAll(SHARED_LIBRARY_CLASSES.subList(0, 2));
+        return placesOf(task.getClassLoader(), names).stream().distinct().toList();
     }
 
     /** Returns the class path entries in the format of {@link ClassFile#location}. */
@@ -78,9 +85,9 @@ public final class ClassPathResolver {
         return chain;
     }
 
-    private static List<URL> sharedLibraries(ClassLoader grids) {
+    private static List<URL> placesOf(ClassLoader grids, List<String> names) {
         var places = new ArrayList<URL>();
-        for (String name : SHARED_LIBRARY_CLASSES) {
+        for (String name : names) {
             URL found = grids.getResource(name);
             URL place = found == null ? null : place(found, name);
             if (place != null) {

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.annotation.SelfContained;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
@@ -24,6 +25,7 @@ import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the commands of one command line. The mapping's own thread reads the inputs; all else is confined to one thread. */
+@SelfContained
 public final class EachRun {
     private static final int MAX_COUNTED_FAILURES = 101;
 
