@@ -43,6 +43,7 @@ public final class JvmHeapBudget {
 
     private long storedAtMeasurement;
     private boolean exact;
+    private boolean wasMeasured;
     private long storedAtLastCheck;
     private long collections;
     private long bytesSinceCheck;
@@ -117,11 +118,14 @@ public final class JvmHeapBudget {
         pauseNanos = GC_INTERVAL_FACTOR * (collectedNanos - begun);
         if (heap.collections() != collections) {
             measured(kept, heap.live() - Math.min(growth, tables.getAsLong()), true);
+        } else if (!wasMeasured) { // Java 17 ignores the request while another thread compresses data.
+            measured(0, heap.live(), false);
         }
         exact = true; // or as exact as it can be
     }
 
     private void measured(long kept, long lives, boolean exactly) {
+        wasMeasured = true;
         live = lives;
         exact = exactly;
         storedAtMeasurement = kept;

@@ -85,6 +85,16 @@ class JvmHeapBudgetTest {
     }
 
     @Test
+    void has_firstWriteToAHeapOfGarbageThatIsNotCollected_goesByTheLastCollection() {
+        heap.live = 1_000;
+        heap.left = 1_000;
+        heap.garbage = BOUND;
+        heap.obeys = false;
+
+        assertThat(has(0, 0, 100, false)).isTrue();
+    }
+
+    @Test
     void has_refusedOften_collectsNoMore() {
         long kept = fill(0, 100);
         long before = heap.collections;
