@@ -96,11 +96,13 @@ install_packages() {
   if [ -n "$system_tests" ]; then
     need ip iproute2 # only root can create network namespaces
     need nft nftables
-    need curl curl
-    need ps procps
-    need ssh openssh-client
-    need /usr/sbin/sshd openssh-server
-    [ -z "$wants_cluster" ] || need /usr/sbin/slurmctld 'slurmctld slurmd slurm-client munge'
+    if [ -n "$wants_cluster" ]; then
+      need curl curl
+      need ps procps
+      need ssh openssh-client
+      need /usr/sbin/sshd openssh-server
+      need /usr/sbin/slurmctld 'slurmctld slurmd slurm-client munge'
+    fi
     need busybox busybox # simulates a system without the GNU tools
     need deb-systemd-helper init-system-helpers # dependencies of the Debian package
     need adduser adduser
@@ -199,7 +201,7 @@ if [ "$mode" = --lint ]; then
 fi
 
 wants_cluster=''
-case " $* " in *' --all '* | *' SlurmIT '*) wants_cluster=yes ;; esac
+case " $* " in *' --all '* | *' SshIT '* | *' SlurmIT '*) wants_cluster=yes ;; esac
 case " $* " in *' --all '* | *' KubernetesIT '*) install_kubernetes ;; esac
 install_packages
 start=$(date +%s)

@@ -2,6 +2,7 @@ package org.gridspace.console.command;
 
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.grid.Workers;
+import org.gridspace.keys.CredentialsDirectory;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.local.console.LocalConsole;
 import picocli.CommandLine.Command;
@@ -41,7 +42,11 @@ public final class WorkersUpCommand extends BaseCommand {
         if (console) {
             System.getProperties().putIfAbsent(LocalConsole.PROPERTY, "true");
         }
-        String keys = ProcessCredentials.ofProcess() == null ? "" : ProcessCredentials.VARIABLE + "=none ";
+        String keys = ProcessCredentials.folder()
+                        .filter(CredentialsDirectory::hasCredentials)
+                        .isEmpty()
+                ? ""
+                : ProcessCredentials.VARIABLE + "=none ";
         try (ProgramGridSelector grid = ProgramGridSelector.launch("workers up", workers, err())) {
             String options = "--tracker " + grid.tracker() + " --space " + grid.space();
             return ServiceLifecycle.serve(out(), "workers " + grid.space() + " " + grid.uri(), () -> {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.gridspace.disk.Os;
@@ -95,7 +96,7 @@ class LaunchIT {
             try (GridExecutor pool = grid.executor("grow")) {
                 List<Integer> results = pool
                         .map(IntStream.range(0, 100_000).boxed(), number -> {
-                            Thread.sleep(20);
+                            LockSupport.parkNanos(20_000_000); // the work
                             return number;
                         })
                         .stream()
