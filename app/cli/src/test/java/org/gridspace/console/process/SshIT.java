@@ -31,39 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests workers that are launched through a real sshd. No test may leave a process behind. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SshIT {
-    private static final String WHOLE_JOB = """
-            import java.nio.file.*;
-            import java.util.*;
-            import java.util.stream.*;
-            import org.gridspace.grid.*;
-            import org.gridspace.task.*;
-            import org.gridspace.task.sync.*;
-
-            public class Whole {
-                public static void main(String[] args) throws Exception {
-                    try (Grid grid = Grid.connect(); GridExecutor pool = grid.executor("whole")) {
-                        byte[] input = new byte[60 << 20];
-                        new Random(1).nextBytes(input);
-                        var shared = pool.broadcast(input);
-                        Set<Long> workers = new HashSet<>();
-                        GridAtomicLong counter = grid.atomicLong("counter");
-                        GridFile text = GridFile.of(Files.writeString(Path.of("in.txt"), "text"));
-                        pool.submit(() -> GridFile.write("out.txt", out -> out.write(Files.readString(text.path()).toUpperCase().getBytes())))
-                                .get().saveAs(Path.of("out.txt"));
-                        System.out.println(pool.map(IntStream.rangeClosed(1, 100).boxed(), n -> counter.addAndGet(n) * 0 + n * n).reduce(0L, Long::sum));
-                        System.out.println(counter.get());
-                        System.out.println("WAITING");
-                        System.in.read();
-                        System.out.println(pool.map(IntStream.range(0, 9).boxed(), n -> {
-                            int hash = Arrays.hashCode(shared.get());
-                            Thread.sleep(500);
-                            return hash;
-                        }).batch(1).stream().allMatch(hash -> hash == Arrays.hashCode(input)));
-                    }
-                }
-            }
-            """;
-
     private static final boolean IS_LARGE = "large".equals(System.getProperty("files"));
 
     private Lab lab;
@@ -92,7 +59,9 @@ class SshIT {
 
     @Test
     void wholeJob_runsOnTheHostsThatWork_whichShareALargeInput() throws Exception {
-        Files.writeString(lab.work().resolve("Whole.java"), WHOLE_JOB);
+        try (var source = SshIT.class.getResourceAsStream("Whole.java")) {
+            Files.copy(source, lab.work().resolve("Whole.java"));
+        }
         try (Launched run = lab.gridspace("run", "--ssh", "absent,m4,m1,m2,inner", "--slots", "1", "Whole.java")) {
             run.awaitOut("WAITING");
             await().atMost(Lab.PATIENCE)
