@@ -86,5 +86,9 @@ class LibrariesIT {
         List<String> surprises =
                 differences.surprises(library.shortName() + " ", onThreads, program.onGrid(grid.uri()));
         assertThat(surprises).isEmpty();
+        assertThat(program.errorOutput().lines())
+                .as("warnings about a library's own files and variables")
+                .noneMatch(
+                        line -> line.contains("WARN") && line.matches(".*(LocalOptions|job option env|\\.env\\().*"));
     }
 }

@@ -1,4 +1,4 @@
-package org.gridspace.annotation;
+package org.gridspace.common;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -6,7 +6,6 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /** Marks a class of Gridspace whose tasks need only its own jar and the client library, so that workers do not get the whole class path. */
-@Internal
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface SelfContained {}
