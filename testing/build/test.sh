@@ -86,6 +86,7 @@ install_packages() {
     need parallel parallel # to compare gridspace each with
     need /usr/bin/python3 python3
     need make make
+    need ffmpeg ffmpeg
   fi
   if [ "$(id -u)" != 0 ] || ! command -v apt-get > /dev/null; then
     [ -z "$system_tests" ] || need promtool prometheus

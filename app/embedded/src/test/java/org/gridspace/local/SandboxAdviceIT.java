@@ -1,5 +1,8 @@
 package org.gridspace.local;
 
+import org.gridspace.graph.DifferenceWarnings;
+import java.util.logging.Logger;
+import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -148,4 +151,19 @@ class SandboxAdviceIT {
                     .containsOnly(System.getenv("PATH"));
         }
     }
+
+@Test
+ void submit_taskThatHoldsTheSpace_isToldOfJobSpace() {
+ var space = grid.space();
+ List<String> warnings = new CopyOnWriteArrayList<>();
+ Logger log = Logger.getLogger(DifferenceWarnings.class.getName());
+ log.setFilter(record -> !warnings.add(record.getMessage()));
+ try {
+ outputOf(() -> space.readIfExists(null, null, 0));
+ } finally {
+ log.setFilter(null);
+ }
+
+ assertThat(warnings).anyMatch(text -> text.contains("use JobSpace.current()"));
+ }
 }

@@ -76,6 +76,7 @@ class TaskProgramsIT {
         cat <(echo a) > /dev/stderr                                                         # a
         printf 'all:\\n\\t@echo made' > Makefile; make -j2                                    # made
         python3 -c 'import multiprocessing as m; print(sum(m.Pool(2).map(abs, [-1, -2])))'  # 3
+        ffmpeg -v error -f lavfi -i testsrc=d=1 a.mp4 && ffprobe -v error -show_entries stream=nb_frames -of csv a.mp4 # stream,25
         timeout 0.1 sleep 9; echo $?                                                        # 124
         echo $OMP_NUM_THREADS                                                               # 1
         ls /root /home /etc/passwd 2> /dev/null | wc -l                                     # 0

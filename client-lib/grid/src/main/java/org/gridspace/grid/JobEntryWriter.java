@@ -1,5 +1,7 @@
 package org.gridspace.grid;
 
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.graph.DifferenceWarnings;
 import java.net.ProtocolException;
 import java.util.List;
 import java.util.UUID;
@@ -58,7 +60,8 @@ final class JobEntryWriter {
     private final Object sendLock = new Object();
 
     private volatile @Nullable String inputListHash;
-    private @Nullable JobSpecEntry spec; // guarded by sendLock, as is the next field; null before the first task
+    private @Nullable JobSpecEntry spec; // guarded by sendLock, as are the next fields; null before the first task
+ private boolean hasWarnedOfProxy;
     private List<CodeEntry> inputList = List.of();
 
     JobEntryWriter(JobContext context, UploadedJars uploadedJars, Supplier<JobConnection> connection) {
@@ -111,6 +114,10 @@ final class JobEntryWriter {
             writeCode(task.code());
             uploadedJars.register(task.code());
             uploadedJars.classNames().addAll(task.libraryClasses());
+ if (!hasWarnedOfProxy && !trusted.areInProcess() && task.libraryClasses().contains(RemoteSpace.class.getName())) {
+ hasWarnedOfProxy = true;
+ DifferenceWarnings.log("A task holds a JavaSpace, such as that of grid.space(), which a sandbox usually cannot reach. In the task, use JobSpace.current() instead");
+ }
         }
     }
 

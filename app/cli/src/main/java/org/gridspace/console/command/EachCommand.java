@@ -337,10 +337,8 @@ public final class EachCommand extends BaseCommand {
             try (CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(
                             EmbeddedGrid.launch(List.of(launch.hasPolicy() ? workers : workers.unconfined())));
                     GridExecutor pool = own.get().executor(name, options.build())) {
-                int exitCode = run.run(pool, false, showsProgress || ProgressBar.isTerminal());
-                own.blockIfShuttingDown();
-                return exitCode;
-            }
+                return runOnLaunched(run, pool, own);
+}
         }
         try (ProgramGridSelector selected = ProgramGridSelector.join("each", network, space, err());
                 Grid grid = Grid.connect(network.network(), selected.space());
@@ -348,4 +346,14 @@ public final class EachCommand extends BaseCommand {
             return run.run(pool, false, showsProgress || ProgressBar.isTerminal());
         }
     }
+
+private int runOnLaunched(EachRun run, GridExecutor pool, CloseOnShutdown<EmbeddedGrid> own) throws Exception {
+ try {
+ int exitCode = run.run(pool, false, showsProgress || ProgressBar.isTerminal());
+ own.blockIfShuttingDown();
+ return exitCode;
+ } catch (IllegalStateException e) { // each machine's reason has been printed
+ throw own.get().ready().isCompletedExceptionally() ? new IllegalStateException(ProgramGridSelector.NO_WORKER, e) : e;
+ }
+}
 }

@@ -1,5 +1,7 @@
 package org.gridspace.console.command;
 
+import org.gridspace.console.outcome.CommandFailedException;
+import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -18,7 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Selects or starts the grid and space in which {@code gridspace run} runs a program's tasks. Thread-safe. */
 final class ProgramGridSelector implements AutoCloseable {
-    private static final int LOCAL_WORKERS = 2;
+    static final String NO_WORKER = "no worker could be started";
+
+ /** A cluster may take hours to grant a worker, but a wrong host or option fails within this time. */
+ private static final long FIRST_WORKER_SECONDS = 10;
+
+ private static final int LOCAL_WORKERS = 2;
     private static final String MESSAGE_PREFIX = "gridspace run: ";
 
     private final String space;
@@ -49,8 +56,12 @@ final class ProgramGridSelector implements AutoCloseable {
     /** Starts a grid with workers on other machines. If none can be started, the process exits, because no program on that grid can finish. */
     static ProgramGridSelector launch(String command, Workers workers, PrintWriter err) throws IOException {
         CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(EmbeddedGrid.launch(List.of(workers)));
-        own.get().ready().exceptionally(failure -> {
-            err.println("gridspace " + command + ": no worker could be started");
+        if (BackgroundRunRegistry.isAwaited() && failsAtOnce(own.get())) {
+ own.close();
+ throw new CommandFailedException(ExitCode.UNREACHABLE, NO_WORKER);
+ }
+ own.get().ready().exceptionally(failure -> {
+            err.println("gridspace " + command + ": " + NO_WORKER);
             err.flush();
             DaemonThreads.start("gridspace-exit", () -> System.exit(ExitCode.UNREACHABLE.number()));
             return null;
@@ -60,7 +71,11 @@ final class ProgramGridSelector implements AutoCloseable {
         return selector;
     }
 
-    /** Joins a grid without naming a space, or starts a local grid with two workers if no tracker responds. */
+    private static boolean failsAtOnce(EmbeddedGrid grid) {
+ return grid.ready().handle((ready, failure) -> failure != null).completeOnTimeout(false, FIRST_WORKER_SECONDS, TimeUnit.SECONDS).join();
+ }
+
+ /** Joins a grid without naming a space, or starts a local grid with two workers if no tracker responds. */
     static ProgramGridSelector joinOrStart(LookupOptions network, PrintWriter err) throws Exception {
         GridLookup lookup;
         try {

@@ -211,8 +211,8 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
                 : isNamed
                         ? ProgramGridSelector.join("run", network, space, err())
                         : ProgramGridSelector.joinOrStart(network, err()))) {
-            if (isNamed) {
-                property.getProperty(LazyGridUriProperties.NAME); // connect now: a grid that was named must exist
+            if (isNamed || workers != null && BackgroundRunRegistry.isAwaited()) {
+ property.getProperty(LazyGridUriProperties.NAME); // connect now: a grid that was named must exist
             }
             BackgroundRunRegistry.ofThisUser()
                     .registerCurrentProcess(Path.of(program).getFileName().toString());

@@ -134,6 +134,7 @@ class EachIT {
             each -k --colsep , echo ::: a 2>&1                                  # --colsep is not supported # 255
             each echo {%} ::: a 2>&1                                            # {%} of GNU parallel      # 255
             each echo :::: absent 2>&1                                          # absent                   # 255
+            each --launch-with no-ssh echo ::: a 2>&1 | grep -c 'cannot run'    # 1                        # 0
             yes | each echo | head -1                                           # y                        # 0
             """)
     void each_whereItDiffers_keepsTextOrSaysWhy(String script, String output, int exitCode) throws Exception {

@@ -35,6 +35,7 @@ class NewProjectIT {
 
         Path project = folder.resolve("my first program");
         addSharedCounter(project);
+ addLaunchingProgram(project);
         Path image = SandboxImage.find(folder, false).home();
         assertThat(run(project, "mvn", "-B", "-ntp", repository, "-Dgridspace.sandbox.image=" + image, "package"))
                 .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
@@ -42,7 +43,9 @@ class NewProjectIT {
         String jar = "target/my-first-program.jar";
         assertThat(run(project, java(), "-cp", jar, "myfirstprogram.MasterWorker"))
                 .isEqualToIgnoringNewLines("Primes below 2,000,000: 148933");
-        String newest = Os.java(NewestJdkIT.newestJdk()).toString();
+        assertThat(run(project, "env", "XDG_CACHE_HOME=" + folder, java(), "-cp", jar, "myfirstprogram.Launching"))
+ .isEqualToIgnoringNewLines("[1, 4, 9]");
+ String newest = Os.java(NewestJdkIT.newestJdk()).toString();
         assertThat(run(project, newest, "-Dsun.misc.unsafe.memory.access=deny", "-jar", jar))
                 .isEqualTo(run(project, newest, "-jar", jar))
                 .isNotBlank()
@@ -52,6 +55,12 @@ class NewProjectIT {
                     .anyMatch(name -> name.startsWith("gridspace-river-"))
                     .noneMatch(
                             name -> name.matches("(asm|kryo|jsk|reggie|mahalo|outrigger)-.*")); // bundled in our jars
+        }
+    }
+
+    private static void addLaunchingProgram(Path project) throws IOException {
+        try (var source = NewProjectIT.class.getResourceAsStream("Launching.java")) {
+            Files.copy(source, project.resolve("src/main/java/myfirstprogram/Launching.java"));
         }
     }
 

@@ -276,4 +276,12 @@ class SshIT {
                     .doesNotContainPattern("[0-9a-f]{64}|SECRET|PRIVATE");
         }
     }
+
+@Test
+ void detach_withAMisspeltHost_fails() throws Exception {
+ try (Launched run = lab.gridspace("run", "--ssh", "absent", "--detach", "primes")) {
+ assertThat(run.awaitExit(Lab.PATIENCE)).isEqualTo(4);
+ assertThat(run.err()).anyMatch(line -> line.contains("`ssh absent true`"));
+ }
+ }
 }
