@@ -13,7 +13,9 @@ final class GroupedCommandList {
     /** The groups in display order. Every top-level command must be in exactly one group. */
     static final List<Group> GROUPS = List.of(
             new Group("Getting started", List.of("demo", "new", "help", "completion")),
-            new Group("Running programs", List.of("run", "each", "jobs", "logs", "stack", "report", "cancel")),
+            new Group(
+                    "Running programs",
+                    List.of("run", "each", "jobs", "logs", "stack", "report", "cancel", "cache", "replay")),
             new Group(
                     "Running a grid",
                     List.of(

@@ -2,6 +2,7 @@ package org.gridspace.console;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -390,6 +391,36 @@ class LenderIT {
                     .build();
             HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
             return response.statusCode() + " " + response.body();
+        }
+    }
+
+    private static JobOptions.Builder cachedIn(Path cache, int run) throws Exception {
+        Path place = cache.resolve("run" + run); // this process reuses nothing from a folder that it has written
+        if (run > 1) {
+            Files.move(cache.resolve("run" + (run - 1)), place);
+        }
+        System.setProperty("gridspace.cache.directory", place.toString());
+        return JobOptions.builder().cache("lent");
+    }
+
+    @Test
+    @SetSystemProperty(key = "gridspace.cache.directory", value = "") // restores it afterwards
+    void cachedResult_ofALender_staysUntrusted(@TempDir Path cache) throws Exception {
+        try (GridExecutor pool = ada.executor("first", cachedIn(cache, 1).build())) {
+            pool.submit(Tasks.statistics()).get(5, MINUTES);
+        }
+        try (GridExecutor pool = ada.executor("again", cachedIn(cache, 2).build())) {
+            GridFuture<SummaryStatistics> reused = pool.submit(Tasks.statistics());
+            assertThat(reused.get().getMean()).isEqualTo(3);
+            assertThat(reused.worker()).isEmpty();
+        }
+        try (GridExecutor pool =
+                ada.executor("small", cachedIn(cache, 3).acceptResultSize("100").build())) {
+            assertThatThrownBy(pool.submit(Tasks.statistics())::get).hasMessageContaining("not trusted");
+        }
+        try (GridExecutor pool =
+                ada.executor("strict", cachedIn(cache, 4).trustedWorkersOnly().build())) {
+            assertThat(pool.submit(Tasks.statistics()).cancel(true)).isTrue();
         }
     }
 }

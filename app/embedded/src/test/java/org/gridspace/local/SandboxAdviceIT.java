@@ -1,8 +1,5 @@
 package org.gridspace.local;
 
-import org.gridspace.graph.DifferenceWarnings;
-import java.util.logging.Logger;
-import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -18,10 +15,13 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.FileHandler;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
@@ -152,18 +152,18 @@ class SandboxAdviceIT {
         }
     }
 
-@Test
- void submit_taskThatHoldsTheSpace_isToldOfJobSpace() {
- var space = grid.space();
- List<String> warnings = new CopyOnWriteArrayList<>();
- Logger log = Logger.getLogger(DifferenceWarnings.class.getName());
- log.setFilter(record -> !warnings.add(record.getMessage()));
- try {
- outputOf(() -> space.readIfExists(null, null, 0));
- } finally {
- log.setFilter(null);
- }
+    @Test
+    void submit_taskThatHoldsTheSpace_isToldOfJobSpace() {
+        var space = grid.space();
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(DifferenceWarnings.class.getName());
+        log.setFilter(record -> !warnings.add(record.getMessage()));
+        try {
+            outputOf(() -> space.readIfExists(null, null, 0));
+        } finally {
+            log.setFilter(null);
+        }
 
- assertThat(warnings).anyMatch(text -> text.contains("use JobSpace.current()"));
- }
+        assertThat(warnings).anyMatch(text -> text.contains("use JobSpace.current()"));
+    }
 }

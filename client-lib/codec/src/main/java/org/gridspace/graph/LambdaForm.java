@@ -39,10 +39,10 @@ final class LambdaForm extends StandIn {
     private String instantiated;
     private final @Nullable Object[] captured;
 
-    LambdaForm(SerializedLambda lambda, Class<?> type) {
+    LambdaForm(SerializedLambda lambda, Class<?> type, String method) {
         faces = type.getInterfaces();
         kind = lambda.getImplMethodKind();
-        name = lambda.getImplMethodName();
+        name = method;
         descriptor = lambda.getImplMethodSignature();
         instantiated = lambda.getInstantiatedMethodType();
         captured = new @Nullable Object[lambda.getCapturedArgCount()];

@@ -49,7 +49,7 @@ public final class LambdaInspector {
             }
         }
         writeHooks.needs(described);
-        return new LambdaForm(described, type);
+        return new LambdaForm(described, type, writeHooks.nameOf(described));
     }
 
     /** Returns the implementation method of a lambda and its captured values. */

@@ -42,6 +42,11 @@ public interface WriteHooks {
     /** Called for each lambda, with its captured values. */
     default void needs(SerializedLambda lambda) {}
 
+    /** Returns the name to write for the method of a lambda. Any other than its own makes the graph unreadable. */
+    default String nameOf(SerializedLambda lambda) {
+        return lambda.getImplMethodName();
+    }
+
     /**
      * Returns whether to write a field of an object. If not, the reader gets null. Called only for the reference fields
      * of classes without custom serialization.

@@ -89,8 +89,15 @@ final class CapturedValueStore implements BlobStore {
         storedFiles.clear();
     }
 
-    /** Returns the size of the stored values. */
-    synchronized long bytes() {
-        return storedValues.stream().mapToLong(CountedBlob::bytes).sum();
+    /** Returns the blobs that have not been released. */
+    synchronized List<CountedBlob> blobs() {
+        return List.copyOf(storedValues);
+    }
+
+    /** Returns the files among these blobs, by the names of their blobs. */
+    synchronized Map<String, FileContent> files() {
+        Map<String, FileContent> files = new HashMap<>();
+        storedFiles.forEach((content, form) -> files.put(String.valueOf(form.blob()), content));
+        return files;
     }
 }

@@ -76,9 +76,20 @@ final class ClassPathPublisher {
         return published;
     }
 
+    private static boolean isSelfContained(Class<?> task) {
+        return task.getNestHost().isAnnotationPresent(SelfContained.class);
+    }
+
+    /** Returns the entries of the class path that the tasks of a program need. */
+    static List<URL> placesOf(ClassLoader loader, Class<?> task) {
+        return isSelfContained(task)
+                ? ClassPathResolver.ofSelfContained(task.getNestHost())
+                : ClassPathResolver.of(loader);
+    }
+
     private ClassPath classPathOf(ClassLoader loader, Class<?> task) {
-        if (!isLocal && task.getNestHost().isAnnotationPresent(SelfContained.class)) {
-            return upload(loader, ClassPathResolver.ofSelfContained(task.getNestHost()), OwnFileCriteria.UNKNOWN);
+        if (!isLocal && isSelfContained(task)) {
+            return upload(loader, placesOf(loader, task), OwnFileCriteria.UNKNOWN);
         }
         return byProgram
                 .computeIfAbsent(loader, unused -> new HashMap<>())
@@ -222,7 +233,7 @@ final class ClassPathPublisher {
     }
 
     /** Returns a portable file name for a jar that is as close as possible to its local name. */
-    private static String name(String path) {
+    static String name(String path) {
         String[] parts = path.split("[/!]+");
         String last = parts.length == 0 ? "" : parts[parts.length - 1];
         String plain = last.replaceAll("[^A-Za-z0-9._+-]", "_");

@@ -32,6 +32,13 @@ final class FailureLocation {
         }
     }
 
+    /** Returns the name of the machine that has sent a result, or an empty string if it is unknown. */
+    static String machineOf(ResultEntry result) {
+        return result instanceof TaskResultEntry known && known.machine != null
+                ? DeathCertificate.cleaned(known.machine, MAX_NAME)
+                : "";
+    }
+
     private static Throwable add(Throwable failure, ResultEntry result, String place) {
         if (ResultEntry.Kind.THREW.toString().equals(result.kind) && !(failure.getCause() instanceof RemoteTrace)) {
             addFrame(failure, place);

@@ -62,7 +62,7 @@ public interface GridFuture<T extends @Nullable Object> extends Future<T>, Compl
 
     /**
      * Returns the scheduling history of the task as human-readable lines: which worker it was assigned to and why, why
-     * it was recalled or run again, and how the results were voted on. The list is empty unless the job's tasks are
+     * it was recalled or run again, and how the results were voted on. The list says little unless the job's tasks are
      * {@linkplain JobOptions.Builder#pickWorkers assigned to workers}.
      */
     default List<String> history() {

@@ -1,7 +1,5 @@
 package org.gridspace.grid;
 
-import org.gridspace.client.RemoteSpace;
-import org.gridspace.graph.DifferenceWarnings;
 import java.net.ProtocolException;
 import java.util.List;
 import java.util.UUID;
@@ -11,6 +9,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.gridspace.client.RemoteSpace;
 import org.gridspace.code.BroadcastRegistry;
 import org.gridspace.code.CodeJar;
 import org.gridspace.code.JobFiles;
@@ -18,6 +17,7 @@ import org.gridspace.code.LargeValueRegistry;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.SharedValues;
 import org.gridspace.failure.RequestDenied;
+import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.KryoSerializers;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.job.CodeEntry;
@@ -61,8 +61,9 @@ final class JobEntryWriter {
 
     private volatile @Nullable String inputListHash;
     private @Nullable JobSpecEntry spec; // guarded by sendLock, as are the next fields; null before the first task
- private boolean hasWarnedOfProxy;
+    private boolean hasWarnedOfProxy;
     private List<CodeEntry> inputList = List.of();
+    private @Nullable List<InputEntry> storedInputs;
 
     JobEntryWriter(JobContext context, UploadedJars uploadedJars, Supplier<JobConnection> connection) {
         this.job = context.id();
@@ -101,8 +102,7 @@ final class JobEntryWriter {
     void prepare(PackedTask task, LongConsumer onBegun) {
         synchronized (sendLock) {
             if (spec == null) {
-                List<InputEntry> stored = warnings.whileSending(
-                        () -> inputs.store(options.inputs(), PrivateFolders.ofUser(), trusted.needsProof()));
+                List<InputEntry> stored = storeInputs();
                 watchWorkers(task);
                 createInputList(stored);
                 spec = jobEntry(task, stored);
@@ -114,11 +114,54 @@ final class JobEntryWriter {
             writeCode(task.code());
             uploadedJars.register(task.code());
             uploadedJars.classNames().addAll(task.libraryClasses());
- if (!hasWarnedOfProxy && !trusted.areInProcess() && task.libraryClasses().contains(RemoteSpace.class.getName())) {
- hasWarnedOfProxy = true;
- DifferenceWarnings.log("A task holds a JavaSpace, such as that of grid.space(), which a sandbox usually cannot reach. In the task, use JobSpace.current() instead");
- }
+            if (!hasWarnedOfProxy
+                    && !trusted.areInProcess()
+                    && task.libraryClasses().contains(RemoteSpace.class.getName())) {
+                hasWarnedOfProxy = true;
+                DifferenceWarnings.log(
+                        "A task holds a JavaSpace, such as that of grid.space(), which a sandbox usually cannot reach. In the task, use JobSpace.current() instead");
+            }
         }
+    }
+
+    private List<InputEntry> storeInputs() {
+        synchronized (sendLock) {
+            if (storedInputs == null) {
+                storedInputs = warnings.whileSending(
+                        () -> inputs.store(options.inputs(), PrivateFolders.ofUser(), trusted.needsProof()));
+            }
+            return storedInputs;
+        }
+    }
+
+    /** Reads the job's inputs, as its first submission would. */
+    void fixInputs() {
+        Uploads.run(this::storeInputs);
+    }
+
+    /** Reads the class path of a task, as its submission would. */
+    void fixCode(TaskFuture<?> future) {
+        Uploads.run(() -> whileSending(() -> resources(future)));
+    }
+
+    /** Runs an operation that serializes the program's values with the job's serializers, and drops its warnings. */
+    @SuppressWarnings("try") // The route only has to be open.
+    <T> T quietly(Supplier<T> operation) {
+        ObjectGraph.Replacer outer = ObjectGraph.replaceOnThread(serializers);
+        try (var route = DifferenceWarnings.sendTo(warning -> {})) {
+            return operation.get();
+        } finally {
+            ObjectGraph.replaceOnThread(outer);
+        }
+    }
+
+    UploadedJars uploadedJars() {
+        return uploadedJars;
+    }
+
+    /** Returns the store of the job's per-process factories. */
+    CapturedValueStore factories() {
+        return factories;
     }
 
     /**
@@ -201,7 +244,7 @@ final class JobEntryWriter {
         CapturedValueStore stored = captured(null);
         try {
             Supplier<T> supplier = whileSending(() -> session.packer().broadcast(value, caller, stored));
-            broadcasts.add(supplier, stored.bytes(), stored::release);
+            broadcasts.add(supplier, stored.blobs(), stored::release);
             return supplier;
         } catch (RuntimeException e) {
             stored.release();

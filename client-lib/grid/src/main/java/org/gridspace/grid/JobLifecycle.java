@@ -82,12 +82,7 @@ final class JobLifecycle {
     SubmittedTask admit(TaskFuture<?> future) {
         lock.lock();
         try {
-            requireOpen();
-            while (admitted >= window.size()) {
-                window.onFull(this::wakeSubmitters);
-                notFull.await();
-                requireOpen();
-            }
+            awaitRoom();
             var submitted = new SubmittedTask(nextNumber++, future);
             admitted++;
             counters.submitted();
@@ -97,12 +92,45 @@ final class JobLifecycle {
             }
             unfinished.put(submitted.number(), submitted);
             return submitted;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Like {@link #admit}, but returns null if the task would get another number than the given one. A negative one stands for any. */
+    @Nullable
+    SubmittedTask admitAs(TaskFuture<?> future, int number) {
+        lock.lock();
+        try {
+            awaitRoom();
+            return number >= 0 && number != nextNumber ? null : admit(future);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the number of the next task. */
+    int nextNumber() {
+        lock.lock();
+        try {
+            return nextNumber;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void awaitRoom() {
+        requireOpen();
+        try {
+            while (admitted >= window.size()) {
+                window.onFull(this::wakeSubmitters);
+                notFull.await();
+                requireOpen();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RejectedExecutionException(
                     "interrupted while waiting to submit: " + admitted + " tasks are already unfinished", e);
-        } finally {
-            lock.unlock();
         }
     }
 

@@ -11,8 +11,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.gridspace.cache.SavedFailure;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.code.PackedTask;
@@ -36,6 +38,7 @@ import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.SharedObjectUsageFlag;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.allow.ResultAllowList;
+import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the master side of one job: submits its tasks, collects their results and cleans up afterwards. Thread-safe. */
@@ -71,6 +74,8 @@ final class JobMaster {
     private final JobTasks tasks;
     private final Supplier<CompletableFuture<?>> onExit = this::endAtExit;
     private final JobProgress progress;
+    private final @Nullable JobCache cache;
+    private final @Nullable FailureSaver failures;
     private final Map<List<Class<?>>, MapBatchSizer> batchSizers = new ConcurrentHashMap<>();
 
     JobMaster(GridContext session, String exactName, JobOptions wanted) {
@@ -85,7 +90,8 @@ final class JobMaster {
         this.context = new JobContext(
                 job, exactName, options, session, trusted, lifecycle, outage, StatusLine.onStandardError());
         this.connection = new CurrentConnection(new JobConnection(context, client, new ConnectionEvents()));
-        this.monitor = new SpaceMonitor(context, connection::get);
+        var checkpoints = new CheckpointCopies(context);
+        this.monitor = new SpaceMonitor(context, connection::get, checkpoints);
         this.state = new SpaceStateUse(context, client);
         var uploadedJars = new UploadedJars();
         this.sender = new JobEntryWriter(context, uploadedJars, connection::get);
@@ -111,8 +117,10 @@ final class JobMaster {
         var workers = new JobDispatchContext(context, outcomes::discard);
         this.dispatcher = new JobDispatcher(
                 outage::link, job, name, options.scheduling(), options.lease(), workers, session.callbacks());
+        this.cache = JobCache.of(context, sender, reader, progress);
+        this.failures = flag(SavedFailure.PROPERTY, cache != null) ? new FailureSaver(context, sender) : null;
         this.tasks = new JobTasks(context, dispatcher, outcomes);
-        var parts = new JobRecovery.Parts(sender, dispatcher, tasks, reader, heap, state);
+        var parts = new JobRecovery.Parts(sender, dispatcher, tasks, reader, heap, state, checkpoints);
         this.recovery = new JobRecovery(context, connection, parts, this::abort);
     }
 
@@ -157,7 +165,8 @@ final class JobMaster {
                 options.trust(),
                 options.progress(),
                 options.failOnWarnings(),
-                options.kryoSerializers());
+                options.kryoSerializers(),
+                options.cache());
     }
 
     private static UUID newJobId(@Nullable MemberCredentials credentials) {
@@ -166,6 +175,15 @@ final class JobMaster {
             return given == null ? JobIds.create(credentials) : JobIds.bind(UUID.fromString(given), credentials);
         } catch (SecurityException e) { // the security policy forbids access to properties
             return JobIds.create(credentials);
+        }
+    }
+
+    /** Returns the value of a system property that is true or false. */
+    static boolean flag(String property, boolean ifUnset) {
+        try {
+            return Boolean.parseBoolean(System.getProperty(property, String.valueOf(ifUnset)));
+        } catch (SecurityException e) {
+            return false;
         }
     }
 
@@ -178,7 +196,7 @@ final class JobMaster {
     }
 
     /** Describes this job to a mapping. */
-    MapJobContext mapTarget(MapJobContext.Submitter submitter) {
+    MapJobContext mapTarget(MapJobContext.Submitter submitter, Function<MapBatch, TaskFuture<?>> futures) {
         return new MapJobContext(
                 submitter,
                 options.scheduling(),
@@ -188,7 +206,9 @@ final class JobMaster {
                 lifecycle::slots,
                 batchSizers,
                 lifecycle.elements(),
-                sender.inputs().blobs().monitor());
+                sender.inputs().blobs().monitor(),
+                cache,
+                futures);
     }
 
     /**
@@ -204,17 +224,29 @@ final class JobMaster {
         if (task == null) {
             return; // cancelled before it was submitted
         }
+        MapJobContext.Attempt batch = future.attempt();
+        JobCache.Miss miss =
+                batch != null ? batch.miss() : cache == null ? null : cache.tryReuse(task, future, streams);
+        if (cache != null && miss == null) {
+            return;
+        }
         var last = new AtomicReference<@Nullable CapturedValueStore>();
         boolean sent = false;
         try {
             ReferencedSharedObjects mentions = SharedObjectUsageFlag.hasBegun() ? new ReferencedSharedObjects() : null;
             PackedTask packed = Uploads.run(() -> heap.pack(future, mentions, shared -> {
-                CapturedValueStore captured = sender.captured(shared);
-                end(last.getAndSet(captured));
-                return sender.pack(task, future, captured, streams);
+                CapturedValueStore values = sender.captured(shared);
+                end(last.getAndSet(values));
+                return sender.pack(task, future, values, streams);
             }));
-            submit(future, packed, Objects.requireNonNull(last.get()), mentions);
+            CapturedValueStore captured = Objects.requireNonNull(last.get());
+            TaskRecorder recorder =
+                    miss == null && failures == null ? null : new TaskRecorder(cache, miss, failures, packed, captured);
+            submit(future, packed, captured, mentions, recorder);
             sent = true;
+            if (miss != null) {
+                miss.onSent();
+            }
         } catch (HeapFailure e) {
             if (e.reason() == HeapFailure.Reason.UNREACHABLE) {
                 outage.report(e);
@@ -231,7 +263,11 @@ final class JobMaster {
     <T extends @Nullable Object> Supplier<T> broadcast(T value) {
         lifecycle.requireOpen();
         Class<?> caller = CallerFinder.callerClass();
-        return Uploads.run(() -> sender.broadcast(value, caller));
+        Supplier<T> supplier = Uploads.run(() -> sender.broadcast(value, caller));
+        if (cache != null) {
+            cache.record(caller, pass -> pass.recordBroadcast(supplier, value));
+        }
+        return supplier;
     }
 
     /** Implements {@link GridExecutor#release}. */
@@ -242,7 +278,11 @@ final class JobMaster {
     /** Implements {@link GridExecutor#perProcess}. */
     <T extends @Nullable Object> Supplier<T> perProcess(Callable<? extends T> factory) {
         lifecycle.requireOpen();
-        return Uploads.run(() -> sender.perProcess(factory));
+        Supplier<T> supplier = Uploads.run(() -> sender.perProcess(factory));
+        if (cache != null) {
+            cache.record(factory.getClass(), pass -> pass.recordFactory(supplier, factory));
+        }
+        return supplier;
     }
 
     private static void end(@Nullable CapturedValueStore captured) {
@@ -255,7 +295,8 @@ final class JobMaster {
             TaskFuture<?> future,
             PackedTask packed,
             CapturedValueStore captured,
-            @Nullable ReferencedSharedObjects mentions) {
+            @Nullable ReferencedSharedObjects mentions,
+            @Nullable TaskRecorder recorder) {
         if (packed.bytes().length > QueuedTaskEntry.MAX_BYTES) {
             throw new IllegalArgumentException(
                     "the serialized task has " + packed.bytes().length + " bytes; the limit is "
@@ -283,7 +324,7 @@ final class JobMaster {
                 return sender.entry(packed);
             });
             connection.get().status().recordJavaVersion(Objects.requireNonNull(entry.java));
-            tasks.send(submitted, entry, !packed.usesSharedObjects(), statusReader);
+            tasks.send(submitted, entry, !packed.usesSharedObjects(), statusReader, recorder);
             sent = true;
         } finally {
             if (!sent) {
@@ -400,9 +441,16 @@ final class JobMaster {
         CompletableFuture<?> written = outage.isOngoing()
                 ? CompletableFuture.completedFuture(null) // what remains in the space expires
                 : CompletableFuture.allOf(disconnected, dispatchClosed, creditsWritten, deleted);
-        CompletableFuture.allOf(written, CompletableFuture.runAsync(progress::end, session.callbacks()))
+        CompletableFuture.allOf(written, CompletableFuture.runAsync(this::endReports, session.callbacks()))
                 .orTimeout(CLEANUP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .whenComplete((done, failure) -> lifecycle.ended());
+    }
+
+    private void endReports() {
+        progress.end();
+        if (cache != null) {
+            cache.close();
+        }
     }
 
     boolean isShutdown() {

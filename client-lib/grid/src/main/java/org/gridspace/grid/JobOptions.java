@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.cache.CacheSettings;
 import org.gridspace.common.ByteSizes;
 import org.gridspace.graph.KryoSerializers;
 import org.gridspace.job.InputEntry;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress how the job reports its progress
  * @param failOnWarnings whether warnings about differences from threads are failures
  * @param kryoSerializers the Kryo serializer of each class that has one
+ * @param cache where results are kept for later runs; null if they are not
  */
 @PublicApi
 public record JobOptions(
@@ -58,7 +60,8 @@ public record JobOptions(
         @Internal JobTrust trust,
         @Internal ProgressOptions progress,
         boolean failOnWarnings,
-        @Internal Map<Class<?>, Class<?>> kryoSerializers) {
+        @Internal Map<Class<?>, Class<?>> kryoSerializers,
+        @Internal @Nullable CacheSettings cache) {
     private static final JobOptions STANDARD = builder().build();
 
     /**
@@ -76,7 +79,7 @@ public record JobOptions(
         }
     }
 
-    /** Creates options without Kryo serializers. */
+    /** Creates options without Kryo serializers and without a cache. */
     @Internal
     public JobOptions(
             Map<String, byte[]> resources,
@@ -88,7 +91,7 @@ public record JobOptions(
             JobTrust trust,
             ProgressOptions progress,
             boolean failOnWarnings) {
-        this(resources, sandbox, lease, inputs, output, scheduling, trust, progress, failOnWarnings, Map.of());
+        this(resources, sandbox, lease, inputs, output, scheduling, trust, progress, failOnWarnings, Map.of(), null);
     }
 
     /** Creates options with which only the workers of the job's owner are trusted. */
@@ -165,6 +168,7 @@ public record JobOptions(
         private final Map<Class<?>, Class<?>> kryoSerializers = new LinkedHashMap<>();
         private ProgressOptions progress = ProgressOptions.NONE;
         private boolean failOnWarnings;
+        private @Nullable CacheSettings cache;
 
         private Builder() {}
 
@@ -529,6 +533,35 @@ public record JobOptions(
         }
 
         /**
+         * Keeps results on this machine's disk, and reuses them in later runs while their code, values and settings are the
+         * same. A reused result repeats neither output nor side effects. Disabled by default.
+         *
+         * @param name the name of the cache, as {@code gridspace cache} shows it
+         * @return this builder
+         */
+        public Builder cache(String name) {
+            return cache(new CacheSettings(name, null, CacheSettings.Rules.PLAIN));
+        }
+
+        /**
+         * Like {@link #cache(String)}, but also for tasks that open files by name or connect to servers.
+         *
+         * @param name the name of the cache
+         * @param dataVersion any text that you change whenever that data changes
+         * @return this builder
+         */
+        public Builder cache(String name, String dataVersion) {
+            return cache(new CacheSettings(name, Objects.requireNonNull(dataVersion), CacheSettings.Rules.PLAIN));
+        }
+
+        /** Sets a cache with rules of its own. */
+        @Internal
+        public Builder cache(CacheSettings settings) {
+            cache = settings;
+            return this;
+        }
+
+        /**
          * Builds the options.
          *
          * @return the options that have been set
@@ -550,7 +583,8 @@ public record JobOptions(
                     trust,
                     progress,
                     failOnWarnings,
-                    kryoSerializers);
+                    kryoSerializers,
+                    cache);
         }
     }
 }

@@ -20,6 +20,7 @@ final class JobProgress {
 
     private final Supplier<TaskCounters.Counts> counts;
     private final Set<LongSupplier> upcoming = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isStarted = new AtomicBoolean();
     private final AtomicBoolean isReporting = new AtomicBoolean();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final @Nullable ProgressReporter reporter;
@@ -38,12 +39,12 @@ final class JobProgress {
     }
 
     /**
-     * Starts reporting. Called before the first task is sent.
+     * Starts reporting, unless it has been started. Called before the first task is sent or reused.
      *
      * @param threads runs the listeners, which may block
      */
     void start(ScheduledExecutorService timer, Executor threads) {
-        if (reporter == null) {
+        if (reporter == null || isStarted.getAndSet(true)) {
             return;
         }
         reporter.measureRateFrom(0, System.nanoTime());
@@ -67,6 +68,13 @@ final class JobProgress {
     void expect(LongSupplier tasks) {
         if (options.isWanted()) {
             upcoming.add(tasks);
+        }
+    }
+
+    /** Records results that have come from the cache. */
+    void onReused(long count) {
+        if (reporter != null) {
+            reporter.onReused(count);
         }
     }
 

@@ -46,7 +46,8 @@ final class JobRecovery {
             JobTasks tasks,
             ResultReader reader,
             JobSharedHeap heap,
-            SpaceStateUse state) {}
+            SpaceStateUse state,
+            CheckpointCopies checkpoints) {}
 
     /** @param onFailed fails the job's unfinished tasks */
     JobRecovery(JobContext job, CurrentConnection connection, Parts parts, Consumer<GridException> onFailed) {
@@ -169,6 +170,9 @@ final class JobRecovery {
             parts.writer().inputs().restore(client, isJobLost);
             if (!outage.isClosed() && parts.writer().rewrite()) {
                 connection.get().start();
+                if (wasJobLost) {
+                    parts.checkpoints().restore(client);
+                }
             }
             return outage.tryEnd(probe.reports(), client);
         }

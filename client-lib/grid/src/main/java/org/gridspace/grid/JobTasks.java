@@ -83,8 +83,14 @@ final class JobTasks {
      *
      * @param entry the task's entry without the fields that differ between attempts
      * @param isRepeatable see {@link DispatchedTask#isRepeatable}
+     * @param recorder null if the job keeps nothing on the disk
      */
-    void send(SubmittedTask submitted, QueuedTaskEntry entry, boolean isRepeatable, TaskStatusReader status) {
+    void send(
+            SubmittedTask submitted,
+            QueuedTaskEntry entry,
+            boolean isRepeatable,
+            TaskStatusReader status,
+            @Nullable TaskRecorder recorder) {
         int bytes = entry.task == null ? 0 : entry.task.length;
         int kibibytes = bytes >> 10;
         lifecycle.statistics().addTaskBytes(bytes);
@@ -97,7 +103,7 @@ final class JobTasks {
             throw new RejectedExecutionException(
                     "interrupted while waiting to submit: unfinished tasks already fill a quarter of the heap", e);
         }
-        var task = new Task(submitted, entry, isRepeatable);
+        var task = new Task(submitted, entry, isRepeatable, recorder);
         submitted.future().submitted(submitted.number(), status, mayInterrupt -> {
             task.addHistory("cancelled");
             task.stopReading();
@@ -110,6 +116,9 @@ final class JobTasks {
             freeKibibytes.release(kibibytes);
             task.stopReading();
             dispatcher.forget(task);
+            if (recorder != null) {
+                recorder.end();
+            }
         });
         dispatcher.submit(task);
     }
@@ -165,6 +174,7 @@ final class JobTasks {
         private final SubmittedTask submitted;
         private final QueuedTaskEntry entry;
         private final boolean isRepeatable;
+        private final @Nullable TaskRecorder recorder;
 
         /** The future into which the latest result is read. Cancelling it ends the download of a large result. */
         private volatile @Nullable TaskFuture<?> reading;
@@ -176,7 +186,8 @@ final class JobTasks {
         private volatile boolean isStopRequested;
         private volatile long lastAttemptNanos;
 
-        Task(SubmittedTask submitted, QueuedTaskEntry entry, boolean isRepeatable) {
+        Task(SubmittedTask submitted, QueuedTaskEntry entry, boolean isRepeatable, @Nullable TaskRecorder recorder) {
+            this.recorder = recorder;
             this.submitted = submitted;
             this.entry = entry;
             this.isRepeatable = isRepeatable;
@@ -288,6 +299,9 @@ final class JobTasks {
             submitted.future().recordAttempt();
             TaskFuture<?> trial = submitted.future().newScratchFuture();
             reading = trial;
+            if (recorder != null) {
+                recorder.beforeReading(result, trial);
+            }
             if (isDone()) {
                 trial.cancel(false);
             }
@@ -351,7 +365,14 @@ final class JobTasks {
         public void end(List<ResultVote> agreeing) {
             if (lifecycle.finish(number()) == null) {
                 return;
+            } else if (recorder == null) {
+                deliver(agreeing);
+            } else {
+                recorder.onOutcome(submitted, agreeing.get(0), () -> deliver(agreeing));
             }
+        }
+
+        private void deliver(List<ResultVote> agreeing) {
             try {
                 agreeing.forEach(each -> outcomes.onAccepted(each.result()));
                 complete(submitted.future(), agreeing.get(0));
@@ -385,7 +406,12 @@ final class JobTasks {
 
         @Override
         public void fail(Throwable why) {
-            lifecycle.fail(submitted, outcomes.toFailure(why));
+            GridException failure = outcomes.toFailure(why);
+            if (recorder == null) {
+                lifecycle.fail(submitted, failure);
+            } else {
+                recorder.onFailure(submitted, failure, () -> lifecycle.fail(submitted, failure));
+            }
         }
 
         @Override

@@ -39,13 +39,18 @@ record MapBatchResult(long ranNanos, int count, List<Part> parts) {
         }
     }
 
-    /** Returns the reply that consists of one part, without a running time. */
-    static MapBatchResult of(Part part) {
-        return new MapBatchResult(0, part.count(), List.of(part));
-    }
-
-    /** Reads what a worker, which may be untrusted, has returned for a slice. Returns null if it is malformed. */
-    static @Nullable MapBatchResult parse(@Nullable Object result, ElementSlice slice, boolean isReduced) {
+    /**
+     * Reads what a worker, which may be untrusted, has returned for a batch. Returns null if it is malformed.
+     *
+     * @param index the position of the first element in the source
+     * @param most the number of elements in the batch
+     * @param isBare see {@link org.gridspace.travel.batch.MapBatch#BARE}
+     */
+    static @Nullable MapBatchResult parse(
+            @Nullable Object result, long index, int most, boolean isReduced, boolean isBare) {
+        if (isBare) {
+            return new MapBatchResult(0, 1, List.of(Part.ofValue(index, 1, result, false)));
+        }
         if (!(result instanceof Object[] items)
                 || items.getClass() != Object[].class
                 || items.length % 2 == 0
@@ -55,10 +60,8 @@ record MapBatchResult(long ranNanos, int count, List<Part> parts) {
         List<Part> parts = new ArrayList<>();
         int done = 0;
         for (int i = 1; i < items.length; i += 2) {
-            Part part = items[i] instanceof Integer count
-                    ? part(slice.index() + done, count, items[i + 1], isReduced)
-                    : null;
-            if (part == null || part.count() > slice.count() - done) {
+            Part part = items[i] instanceof Integer count ? part(index + done, count, items[i + 1], isReduced) : null;
+            if (part == null || part.count() > most - done) {
                 return null;
             }
             parts.add(part);

@@ -15,6 +15,7 @@ final class MapInputSource {
     private long returnedCount;
     private long read;
     private long nextNumber;
+    private @Nullable ElementSlice lastRead;
 
     MapInputSource(SourceReader reader) {
         this.reader = reader;
@@ -55,8 +56,15 @@ final class MapInputSource {
         }
     }
 
-    /** Takes back the slice that was read last, as if it had not been read, and gives the next slice the given number. */
+    /** Returns whether nothing has been asked of the program's source since it yielded this very slice. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isLastRead(ElementSlice slice) {
+        return slice == lastRead;
+    }
+
+    /** Takes back the slice that was read last, or its end, as if it had not been read, and gives the next slice the given number. */
     void unread(ElementSlice slice, long number) {
+        lastRead = null;
         reader.unread(slice.values());
         read = slice.index();
         nextNumber = number;
@@ -76,13 +84,15 @@ final class MapInputSource {
     }
 
     private @Nullable ElementSlice read(ElementBuffer.Demand demand) {
+        lastRead = null;
         ElementBuffer.Elements elements = reader.poll(demand);
         if (elements == null) {
             return null;
         }
         int size = elements.values().size();
         read += size;
-        return new ElementSlice(
+        lastRead = new ElementSlice(
                 read - size, elements.values(), 0, size, elements.bytesEach(), size, 0, "", nextNumber++);
+        return lastRead;
     }
 }

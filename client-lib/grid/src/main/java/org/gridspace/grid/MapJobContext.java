@@ -3,6 +3,7 @@ package org.gridspace.grid;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param window see {@link JobLifecycle#widenWindow}
  * @param slots see {@link JobLifecycle#slots}
  * @param sizers the sizers of the job's functions, by {@link MapPlan#classes}; a thread-safe map
+ * @param futures creates the future of a batch without sending it
  */
 record MapJobContext(
         Submitter submitter,
@@ -30,7 +32,9 @@ record MapJobContext(
         LongSupplier slots,
         Map<List<Class<?>>, MapBatchSizer> sizers,
         ElementCounters elements,
-        UploadMonitor uploads) {
+        UploadMonitor uploads,
+        @Nullable JobCache cache,
+        Function<MapBatch, TaskFuture<?>> futures) {
     /** Creates a target whose window never grows. */
     MapJobContext(Submitter submitter, Scheduling scheduling, StatusLine line, boolean serializes) {
         this(
@@ -42,27 +46,35 @@ record MapJobContext(
                 Runtime.getRuntime()::availableProcessors,
                 new ConcurrentHashMap<>(),
                 new ElementCounters(),
-                new UploadMonitor());
+                new UploadMonitor(),
+                null,
+                batch -> new TaskFuture<>(batch, Runnable::run));
     }
 
     /** Submits a batch as a task. */
     @FunctionalInterface
     interface Submitter {
-        /**
-         * @param maxRetries the most times that the task may be retried, whatever the job's options allow
-         * @param failedAt the ID of a worker to avoid, because the elements have failed there, or empty
-         * @param streams returns the stream for each of the batch's random number generators
-         */
-        GridFuture<@Nullable Object> submit(
-                MapBatch batch, int maxRetries, String failedAt, ToLongFunction<Object> streams);
+        GridFuture<@Nullable Object> submit(MapBatch batch, Attempt attempt);
     }
+
+    /**
+     * How a batch is sent.
+     *
+     * @param maxRetries the most times that the task may be retried, whatever the job's options allow
+     * @param failedAt the ID of a worker to avoid, because the elements have failed there, or empty
+     * @param streams returns the stream for each of the batch's random number generators
+     * @param miss null if the job has no cache
+     */
+    record Attempt(
+            int maxRetries,
+            String failedAt,
+            ToLongFunction<Object> streams,
+            JobCache.@Nullable Miss miss,
+            BatchPlace place) {}
 
     /** Returns a target that needs nothing but the public methods of the executor. */
     static MapJobContext of(GridExecutor pool) {
         return new MapJobContext(
-                (batch, maxRetries, failedAt, streams) -> pool.submit(batch),
-                Scheduling.STANDARD,
-                StatusLine.onStandardError(),
-                false);
+                (batch, attempt) -> pool.submit(batch), Scheduling.STANDARD, StatusLine.onStandardError(), false);
     }
 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
+import java.util.function.ToLongFunction;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.failure.WorkerLost;
@@ -45,6 +46,7 @@ final class MapRun implements AutoCloseable {
     private final MapResultBuffer parts;
     private final ElementCounters.OfMapping counters;
     private final ProgressReporter progress;
+    private final @Nullable MapCache cache;
 
     private final boolean hasQuorum;
 
@@ -67,6 +69,7 @@ final class MapRun implements AutoCloseable {
     private long resultBytesEach;
     private long done;
     private long failedCount;
+    private long reusedCount;
     private long totalRanNanos;
     private int deaths;
     private boolean isTotalKnown;
@@ -95,6 +98,9 @@ final class MapRun implements AutoCloseable {
         this.reducer =
                 hasQuorum && plan.reducer() instanceof BatchCollector ? null : plan.reducer(); // containers lack equals
         this.isBare = hasQuorum && target.scheduling().same() != null;
+        JobCache ofJob = target.cache();
+        this.cache =
+                ofJob == null ? null : new MapCache(ofJob, plan.function(), source, target.futures(), this::onReused);
     }
 
     /**
@@ -138,7 +144,7 @@ final class MapRun implements AutoCloseable {
         if (failure != null) {
             throw unchecked(failure);
         }
-        sizer.onMappingFinished(done, totalRanNanos);
+        sizer.onMappingFinished(done - reusedCount, totalRanNanos);
         isComplete = true;
         progress.report(done, done);
     }
@@ -211,11 +217,12 @@ final class MapRun implements AutoCloseable {
         window.fitTo(target.window());
         while (hasRoom()) {
             boolean isFixed = plan.batchSize() > 0;
-            ElementSlice slice = source.next(new ElementBuffer.Demand(
-                    nextSize(), isFixed ? Long.MAX_VALUE : MapBatchSizer.TARGET_BYTES, patienceNanos()));
+            var demand = new ElementBuffer.Demand(
+                    nextSize(), isFixed ? Long.MAX_VALUE : MapBatchSizer.TARGET_BYTES, patienceNanos());
+            ElementSlice slice = source.next(cache == null ? demand : cache.widen(demand, isAdaptive()));
             if (slice == null) {
                 return false;
-            } else if (!isTotalKnown && source.total() >= 0 && slice.number() >= 0) {
+            } else if (!isTotalKnown && source.total() >= 0 && source.isLastRead(slice)) {
                 isTotalKnown = true;
                 if (isAdaptive()) { // the last elements are spread over several batches
                     source.unread(slice, slice.number());
@@ -223,7 +230,7 @@ final class MapRun implements AutoCloseable {
                 }
             }
             try {
-                submit(slice);
+                submit(slice, demand.count());
             } catch (MapGenerators.NeedsFixedBatches e) {
                 var first = MapBatchSizer.ReproducibleBatch.containing(slice.index());
                 firstReproducibleEnd = first.end();
@@ -291,7 +298,14 @@ final class MapRun implements AutoCloseable {
     }
 
     /** Submits a batch. A single element fails and is retried like any task; the failures of a larger batch come back here. */
-    private void submit(ElementSlice slice) {
+    private void submit(ElementSlice slice, int maxCount) {
+        ToLongFunction<Object> streams = generators.streamsOf(slice, isAdaptive() && slice.number() >= 0);
+        JobCache.Miss miss = cache == null
+                ? null
+                : cache.tryReuse(slice, new MapCache.Plan(reducer, isBare, maxCount, generators, streams));
+        if (cache != null && miss == null) {
+            return;
+        }
         int retries = target.scheduling().retries();
         boolean isSingle = slice.count() == 1;
         int options = (isAdaptive() ? MapBatch.MAY_STOP_EARLY : 0)
@@ -302,14 +316,21 @@ final class MapRun implements AutoCloseable {
                 | (isBare ? MapBatch.BARE : 0);
         var batch = new MapBatch(plan.function(), reducer, slice.values(), options, sizer.limitNanos());
         long submittedNanos = System.nanoTime();
+        var place = new BatchPlace(
+                slice.index(), slice.count(), isSingle || slice.failures() >= retries, generators.areFound());
         GridFuture<@Nullable Object> future = target.submitter()
                 .submit(
                         batch,
-                        isSingle ? retries - slice.failures() : 0,
-                        slice.failedAt(),
-                        generators.streamsOf(slice, isAdaptive() && slice.number() >= 0));
+                        new MapJobContext.Attempt(
+                                isSingle ? retries - slice.failures() : 0, slice.failedAt(), streams, miss, place));
         long bytesEach = slice.bytesEach() + (plan.delivery().isStream() ? resultBytesEach : 0);
         running.add(slice, reducer != null, future, slice.count() * bytesEach, submittedNanos);
+    }
+
+    private void onReused(Part part, long bytes) {
+        reusedCount += part.count();
+        progress.onReused(part.count());
+        finish(part, bytes);
     }
 
     private void onFinished(Finished batch) {
@@ -328,9 +349,8 @@ final class MapRun implements AutoCloseable {
                     batch, new TaskFailed("the task was reported as cancelled, but this program has not cancelled it"));
             return;
         }
-        MapBatchResult reply = isBare
-                ? MapBatchResult.of(Part.ofValue(batch.slice().index(), 1, result, false))
-                : MapBatchResult.parse(result, batch.slice(), batch.isCombined());
+        MapBatchResult reply = MapBatchResult.parse(
+                result, batch.slice().index(), batch.slice().count(), batch.isCombined(), isBare);
         if (reply == null) {
             onFailed(batch, new TaskFailed("the worker returned a malformed result for a batch of elements"));
         } else {

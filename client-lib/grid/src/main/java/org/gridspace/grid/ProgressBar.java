@@ -29,6 +29,7 @@ public final class ProgressBar {
     private @Nullable Progress shown;
     private @Nullable Duration shownAt;
     private boolean isClosed;
+    private long reused;
 
     /** Creates a bar named {@code label}. {@code terminal} specifies whether the line can be redrawn. */
     public ProgressBar(StatusLine out, boolean terminal, String label) {
@@ -69,6 +70,10 @@ public final class ProgressBar {
                             new ArrayList<>(List.of(amount))),
                     elapsed);
         }
+    }
+
+    synchronized void onReused(long count) {
+        reused += count;
     }
 
     private boolean isDue(Duration elapsed) {
@@ -137,6 +142,9 @@ public final class ProgressBar {
         } else {
             parts.add(count(progress.done()) + " done");
         }
+        if (reused > 0) {
+            parts.add(count(reused) + " reused");
+        }
         if (progress.perSecond() > 0) {
             parts.add(rate(progress.perSecond()));
         }
@@ -149,10 +157,10 @@ public final class ProgressBar {
         return fit(label, parts);
     }
 
-    /** Makes a line fit by leaving out the workers and the rate, and then by shortening the heading. */
+    /** Makes a line fit by leaving out the workers, the rate and the reused results, and then by shortening the heading. */
     private String fit(String heading, List<String> parts) {
         int width = columns.getAsInt() - 1; // some terminals wrap after writing to the last column
-        for (String dispensable : List.of("worker", "/")) {
+        for (String dispensable : List.of("worker", "/", "reused")) {
             if (Terminal.widthOf(heading + " " + String.join("  ", parts)) > width) {
                 parts.removeIf(part -> part.contains(dispensable));
             }

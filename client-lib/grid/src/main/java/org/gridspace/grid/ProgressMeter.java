@@ -21,6 +21,8 @@ public final class ProgressMeter {
     private final Set<String> workers = ConcurrentHashMap.newKeySet();
     private final Deque<Sample> samples = new ArrayDeque<>(); // guarded by this
 
+    private long reused; // guarded by this
+
     private record Sample(long done, long nanos) {}
 
     /** Creates a meter for work that has started at the given {@link System#nanoTime}. */
@@ -39,7 +41,12 @@ public final class ProgressMeter {
     /** Leaves the time before the given count out of the rate. */
     synchronized void measureRateFrom(long done, long nanos) {
         samples.clear();
-        samples.add(new Sample(done, nanos));
+        samples.add(new Sample(done - reused, nanos));
+    }
+
+    /** Leaves results that have come from the cache out of the rate. */
+    synchronized void onReused(long count) {
+        reused += count;
     }
 
     Duration elapsed(long nowNanos) {
@@ -52,14 +59,16 @@ public final class ProgressMeter {
      * @param total the total, or a negative number if it is unknown
      */
     public synchronized Progress measure(long done, long total, long nowNanos) {
-        if (done != samples.getLast().done) {
-            samples.add(new Sample(done, nowNanos));
+        long computed = Math.max(0, done - reused);
+        if (computed != samples.getLast().done) {
+            samples.add(new Sample(computed, nowNanos));
         }
         while (samples.size() > MIN_SAMPLES && samples.getLast().nanos - samples.getFirst().nanos > RECENT_NANOS) {
             samples.removeFirst();
         }
         Sample since = samples.getFirst();
-        double perSecond = nowNanos == since.nanos ? 0 : (done - since.done) * 1e9 / (nowNanos - since.nanos);
+        double perSecond =
+                nowNanos == since.nanos ? 0 : Math.max(0, computed - since.done) * 1e9 / (nowNanos - since.nanos);
         return new Progress(
                 done,
                 total < 0 ? OptionalLong.empty() : OptionalLong.of(total),

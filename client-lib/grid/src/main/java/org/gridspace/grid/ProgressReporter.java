@@ -58,6 +58,14 @@ final class ProgressReporter implements UploadMonitor.Listener {
         }
     }
 
+    /** Records results that have come from the cache. */
+    void onReused(long count) {
+        meter.onReused(count);
+        if (bar != null) {
+            bar.onReused(count);
+        }
+    }
+
     /** Records that the named worker has returned a result. */
     void recordWorker(String name) {
         meter.recordWorker(name);

@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,6 +117,10 @@ final class ResultReader {
         try {
             complete(future, result, isTrusted);
             arrived.removeIf(FileContent::hasBytes);
+            ResultCopy copy = future.copy();
+            if (copy != null) {
+                copy.setFiles(arrived);
+            }
             isDeferred = !arrived.isEmpty()
                     && !future.isCancelled()
                     && TaskCounters.hasReturned(result.kind)
@@ -242,7 +247,7 @@ final class ResultReader {
         } else if (!future.isDone()) {
             try (BlobInputStream in = large.open(stored, future)) {
                 try {
-                    future.succeed(deserializer.read(in, stored.length(), isTrusted, future));
+                    future.succeed(read(in, stored.length(), isTrusted, future));
                 } catch (UnreadableResultException e) {
                     IOException problem = in.problem();
                     if (problem != null) {
@@ -271,7 +276,7 @@ final class ResultReader {
             } else if (!future.isDone()) {
                 try (var in =
                         new BufferedInputStream(new FileInputStream(local.path().toFile()), FILE_BUFFER_BYTES)) {
-                    future.succeed(deserializer.read(in, local.length(), true, future));
+                    future.succeed(read(in, local.length(), true, future));
                 }
             }
         } catch (UnreadableResultException e) {
@@ -285,16 +290,31 @@ final class ResultReader {
         }
     }
 
-    private @Nullable Object read(byte[] bytes, boolean isTrusted, TaskFuture<?> future)
-            throws UnreadableResultException {
+    /** Deserializes a large value. */
+    @Nullable
+    Object read(InputStream in, long length, boolean isTrusted, TaskFuture<?> future) throws UnreadableResultException {
+        if (!isTrusted && length > maxUntrustedBytes) {
+            throw tooLarge(length, maxUntrustedBytes);
+        }
+        ResultCopy copy = future.copy();
+        return deserializer.read(copy == null ? in : copy.copying(in, length), length, isTrusted, future);
+    }
+
+    /** Deserializes a value or an exception. */
+    @Nullable
+    Object read(byte[] bytes, boolean isTrusted, TaskFuture<?> future) throws UnreadableResultException {
         if (!isTrusted && bytes.length > maxUntrustedBytes) {
             throw tooLarge(bytes.length, maxUntrustedBytes);
         }
         Object primitive =
                 ResultHeader.isPresentIn(bytes) ? ObjectGraph.readPrimitive(bytes, ResultHeader.BYTES) : null;
-        return primitive != null
+        Object value = primitive != null
                 ? primitive
                 : deserializer.read(new ByteArrayInputStream(bytes), bytes.length, isTrusted, future);
+        boolean isPlaceholder = isTrusted && TaskOutcomeSerializer.lengthOf(bytes) > bytes.length;
+        return isPlaceholder && value instanceof byte[] real
+                ? read(new ByteArrayInputStream(real), real.length, true, future)
+                : value;
     }
 
     private Throwable thrown(TaskFuture<?> future, ResultEntry result, boolean isTrusted) {

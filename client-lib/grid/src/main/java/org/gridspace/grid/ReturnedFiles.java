@@ -82,7 +82,7 @@ final class ReturnedFiles {
                 each.getKey().placeAt(download(each.getValue(), worker, isTrusted, future, spool));
                 missing.remove(each.getKey());
             }
-            return (long) (bytes / spool.budget() * MapRun.MAX_BYTES);
+            return shareOf(bytes, spool);
         } catch (IOException e) {
             throw new TaskFailed(
                     "cannot write the task's files to the temporary directory: " + e
@@ -91,6 +91,10 @@ final class ReturnedFiles {
         } finally {
             missing.values().forEach(blob -> fetcher.drop(blob, worker, isTrusted));
         }
+    }
+
+    static long shareOf(double bytes, FileSpool spool) {
+        return (long) (bytes / spool.budget() * MapRun.MAX_BYTES);
     }
 
     private void requireRoom(double bytes, boolean isTrusted, FileSpool spool) throws IOException {

@@ -112,8 +112,9 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     @Override
     public <T extends @Nullable Object, R extends @Nullable Object> Mapping<R> map(
             Stream<T> elements, GridFunction<? super T, ? extends R> function) {
-        MapJobContext target = master.mapTarget((batch, maxRetries, failedAt, streams) ->
-                send(future(batch).withRetries(maxRetries, failedAt), streams));
+        MapJobContext target = master.mapTarget(
+                (batch, attempt) -> send(future(batch).asBatch(attempt), attempt.streams()),
+                batch -> future((Callable<?>) batch));
         return new LazyMapping<>(target, elements, function);
     }
 

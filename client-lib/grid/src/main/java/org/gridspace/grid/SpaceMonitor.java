@@ -20,6 +20,7 @@ final class SpaceMonitor {
 
     private final JobContext job;
     private final Supplier<JobConnection> connection;
+    private final CheckpointCopies checkpoints;
     private @Nullable ScheduledFuture<?> ticks; // guarded by this, as is the next field
     private boolean isStopped;
 
@@ -27,7 +28,8 @@ final class SpaceMonitor {
     private @Nullable SpaceLink probed;
     private int silentTicks;
 
-    SpaceMonitor(JobContext job, Supplier<JobConnection> connection) {
+    SpaceMonitor(JobContext job, Supplier<JobConnection> connection, CheckpointCopies checkpoints) {
+        this.checkpoints = checkpoints;
         this.job = job;
         this.connection = connection;
     }
@@ -35,6 +37,7 @@ final class SpaceMonitor {
     /** Starts monitoring, unless the space belongs to this program. */
     synchronized void start() {
         if (!isStopped && job.grid().space().isIndependent()) {
+            checkpoints.follow(connection.get().client());
             ticks = job.grid().timer().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
         }
     }
@@ -48,6 +51,7 @@ final class SpaceMonitor {
             job.outage().report(new IOException("the connection is broken"));
         } else if (probe.isDone() || probed != link) {
             send(link);
+            checkpoints.follow(link.client());
         } else if (++silentTicks >= MAX_SILENT_TICKS) {
             job.outage().report(new IOException("the space does not answer"));
         }
@@ -66,6 +70,7 @@ final class SpaceMonitor {
 
     synchronized void stop() {
         isStopped = true;
+        checkpoints.close();
         if (ticks != null) {
             ticks.cancel(false);
         }

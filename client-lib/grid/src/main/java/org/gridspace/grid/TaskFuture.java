@@ -50,8 +50,8 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
     private volatile @Nullable Throwable failure;
     private volatile boolean local;
     private volatile boolean isAwaited;
-    private int maxRetries = Integer.MAX_VALUE; // set before the task is submitted, as is the next field
-    private String failedAt = "";
+    private MapJobContext.@Nullable Attempt attempt; // set before the task is submitted
+    private @Nullable ResultCopy copy; // set before a scratch future is read into
 
     private long resultBytes; // set before the future is completed, as is the next field
     private @Nullable String resultKind;
@@ -179,19 +179,40 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         return this;
     }
 
-    /** Limits the retries of the task below what the job allows, and names a worker to avoid. Returns this future. */
-    TaskFuture<V> withRetries(int most, String avoidedWorker) {
-        maxRetries = most;
-        failedAt = avoidedWorker;
+    /** Marks the task as a batch of a mapping. Returns this future. */
+    TaskFuture<V> asBatch(MapJobContext.Attempt how) {
+        attempt = how;
         return this;
     }
 
+    /** Returns how the task is sent as a batch of a mapping, or null if it is none. */
+    MapJobContext.@Nullable Attempt attempt() {
+        return attempt;
+    }
+
     String failedAt() {
-        return failedAt;
+        return attempt == null ? "" : attempt.failedAt();
     }
 
     int maxRetries() {
-        return maxRetries;
+        return attempt == null ? Integer.MAX_VALUE : attempt.maxRetries();
+    }
+
+    /** Returns the copy that is made of the result that this future receives, or null if none is wanted. */
+    @Nullable
+    ResultCopy copy() {
+        return copy;
+    }
+
+    void setCopy(ResultCopy wanted) {
+        copy = wanted;
+    }
+
+    /** Completes this future with the result of an earlier run. */
+    void reuse(int as, @Nullable Object value, long bytes) {
+        number = as;
+        setResult(ResultEntry.Kind.RETURNED.toString(), bytes);
+        succeed(value);
     }
 
     /** Records the kind and the serialized size of the worker's result with which this future is about to be completed. */

@@ -19,7 +19,7 @@ class MapBatchResultTest {
 
     private MapBatchResult run(GridFunction<Long, ?> function, int options, long limitNanos) throws Exception {
         Object result = new MapBatch(function, null, slice.values(), options, limitNanos).call();
-        return Objects.requireNonNull(MapBatchResult.parse(result, slice, false));
+        return Objects.requireNonNull(MapBatchResult.parse(result, slice.index(), slice.count(), false, false));
     }
 
     @Test
@@ -80,7 +80,8 @@ class MapBatchResultTest {
                 new Object[] {0L, 1, new byte[1]},
                 new Object[] {0L, 0, "no exception"});
 
-        assertThat(results).allMatch(result -> MapBatchResult.parse(result, slice, false) == null);
+        assertThat(results)
+                .allMatch(result -> MapBatchResult.parse(result, slice.index(), slice.count(), false, false) == null);
     }
 
     @Test

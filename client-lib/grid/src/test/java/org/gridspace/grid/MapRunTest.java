@@ -19,7 +19,7 @@ class MapRunTest {
     /** Maps four elements. The first batch ends as given, and all others run normally. */
     private static Stream<Outcome<Integer>> outcomes(int batchSize, Consumer<TaskFuture<Object>> first) {
         var isFirst = new AtomicBoolean(true);
-        MapJobContext.Submitter submitter = (batch, maxRetries, failedAt, streams) -> {
+        MapJobContext.Submitter submitter = (batch, attempt) -> {
             var future = new TaskFuture<Object>(batch, Runnable::run);
             if (isFirst.getAndSet(false)) {
                 first.accept(future);

@@ -49,7 +49,7 @@ final class AttachedStateCollector {
     private final Set<Object> holders = Collections.newSetFromMap(new IdentityHashMap<>(2));
     private final List<AttachedState> states = new ArrayList<>();
 
-    private AttachedStateCollector(TaskAnalysis.UsedFields usedFields, ClassShippingRules rules) {
+    AttachedStateCollector(TaskAnalysis.UsedFields usedFields, ClassShippingRules rules) {
         this.usedFields = usedFields;
         this.rules = rules;
     }
@@ -89,8 +89,12 @@ final class AttachedStateCollector {
         return body;
     }
 
+    List<AttachedState> states() {
+        return states;
+    }
+
     /** Adds the state of the objects that are new, and returns whether they have any. */
-    private boolean addAll(List<Object> objects) {
+    boolean addAll(List<Object> objects) {
         int before = states.size();
         for (Object object : objects) {
             if (!holders.add(object)) {

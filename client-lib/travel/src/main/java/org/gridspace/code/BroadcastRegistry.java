@@ -33,12 +33,15 @@ public final class BroadcastRegistry implements AutoCloseable {
      * Takes charge of a value.
      *
      * @param supplier the result of {@link TaskPacker#broadcast}
+     * @param parts the blobs of the value, and of what it holds
      * @param deletion deletes the value without blocking
      */
-    public synchronized void add(Supplier<?> supplier, long valueBytes, Runnable deletion) {
+    public synchronized void add(Supplier<?> supplier, List<CountedBlob> parts, Runnable deletion) {
+        long valueBytes = parts.stream().mapToLong(CountedBlob::bytes).sum();
         var published = (PublishedValue<?>) supplier;
         ProcessValue handle = published.handle();
-        var stored = new Stored(new CountedBlob("", valueBytes, deletion), Math.max(MIN_VALUE_BYTES, valueBytes));
+        var stored =
+                new Stored(new CountedBlob("", valueBytes, parts, deletion), Math.max(MIN_VALUE_BYTES, valueBytes));
         values.put(handle, stored);
         bytes += stored.bytes;
         published.setRetention(user -> user.keep(retain(handle)));

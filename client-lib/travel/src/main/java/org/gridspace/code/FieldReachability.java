@@ -83,6 +83,7 @@ public final class FieldReachability {
     private boolean isNeeded = true;
     private boolean usesSpaceState;
     private boolean usesReflection;
+    private final Set<Member> providedCalls = new HashSet<>();
     private final Map<String, StaticUse> statics = new LinkedHashMap<>();
     private final Set<String> instanceFields = new HashSet<>();
     private final Set<String> neededFields = new HashSet<>();
@@ -126,6 +127,11 @@ public final class FieldReachability {
     /** Returns whether the code makes one of the {@link SpaceStateCalls}. */
     boolean usesSpaceState() {
         return usesSpaceState;
+    }
+
+    /** Returns the methods of the JDK and of the task API that the code calls. */
+    Set<Member> providedCalls() {
+        return providedCalls;
     }
 
     private static ClassLoader loaderOf(Class<?> loaded) {
@@ -509,6 +515,10 @@ public final class FieldReachability {
                 && REFLECTION.matcher(owner + "." + name).matches();
         usesSpaceState |= SpaceStateCalls.includes(owner, name)
                 || SpaceStateCalls.passesSpace(owner, descriptor) && tree(owner, loader) == null;
+        if ((isNeeded || usesReflection || !dynamicMembers.isEmpty())
+                && ClassShippingRules.isProvidedBySandbox(owner)) {
+            providedCalls.add(new Member(owner, name, descriptor));
+        }
         if (name.equals("<init>")) {
             markInstantiated(owner, loader);
         }

@@ -1,6 +1,7 @@
 package org.gridspace.code;
 
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * A serialized task and its code, ready to be sent to a worker. Treated as immutable.
@@ -12,6 +13,7 @@ import java.util.Set;
  * @param usesSpaceState whether the task uses shared objects, locks or entries, which are lost with their space
  * @param libraryClasses the names of the library classes of which the task holds instances; these classes are allowed in
  *     its result, even from an untrusted worker
+ * @param outline describes the task for a replay with other code
  */
 public record PackedTask(
         byte[] bytes,
@@ -19,7 +21,8 @@ public record PackedTask(
         int java,
         boolean usesSharedObjects,
         boolean usesSpaceState,
-        Set<String> libraryClasses) {
+        Set<String> libraryClasses,
+        Supplier<TaskOutline> outline) {
     @Override
     public String toString() {
         return "PackedTask[" + bytes.length + " bytes, " + code + "]";

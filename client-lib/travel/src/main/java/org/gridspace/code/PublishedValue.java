@@ -27,6 +27,7 @@ final class PublishedValue<T extends @Nullable Object> implements Supplier<T>, S
     private final transient Set<String> libraryClasses;
     private final transient List<Object> stateHolders;
     private transient volatile @Nullable Consumer<BlobStore> retention;
+    private transient volatile @Nullable ValueDigest digest;
 
     /**
      * Creates the supplier of a value that has been stored.
@@ -43,6 +44,16 @@ final class PublishedValue<T extends @Nullable Object> implements Supplier<T>, S
         this.stateHolders = written.stateHolders().stream()
                 .filter(SelfResolvingObjects::includes)
                 .toList();
+    }
+
+    /** Returns the digest of the value as it was stored, or null if it has none. */
+    @Nullable
+    ValueDigest digest() {
+        return digest;
+    }
+
+    void setDigest(ValueDigest stored) {
+        digest = stored;
     }
 
     @Override

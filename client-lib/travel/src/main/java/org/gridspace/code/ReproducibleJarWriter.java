@@ -1,5 +1,6 @@
 package org.gridspace.code;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,8 +8,10 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.travel.ClassPathListCodec;
 import org.gridspace.travel.JvmOptionListCodec;
@@ -48,6 +51,17 @@ public final class ReproducibleJarWriter {
             throw new UncheckedIOException("cannot build the task's jar in memory", e);
         }
         return buffer.toByteArray();
+    }
+
+    /** Returns the files in a jar that {@link #write} has made. */
+    public static SortedMap<String, byte[]> read(byte[] jar) throws IOException {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        try (var in = new ZipInputStream(new ByteArrayInputStream(jar))) {
+            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                files.put(entry.getName(), in.readAllBytes());
+            }
+        }
+        return files;
     }
 
     private static void write(String name, byte[] content, ZipOutputStream to) throws IOException {

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import org.gridspace.graph.DeclaredFields;
 import org.gridspace.graph.GraphSnapshot;
@@ -140,6 +142,14 @@ final class StaticFieldCollector {
         }
     }
 
+    /** Returns the static fields that the tasks use. */
+    List<Field> all() {
+        return fields.stream()
+                .filter(each -> each.constant == null)
+                .map(each -> each.field)
+                .toList();
+    }
+
     /** Returns the static fields that a task may change. */
     synchronized List<Field> watchedFields() {
         return fields.stream()
@@ -206,6 +216,21 @@ final class StaticFieldCollector {
             lastConstant = immutable;
         }
         return new FieldValues(constant, byField(others), constantClasses);
+    }
+
+    /** Returns the current values by the qualified names of the fields. A recreated field has null, and an omitted one is left out. */
+    synchronized SortedMap<String, @Nullable Object> byName() {
+        collect();
+        SortedMap<String, @Nullable Object> values = new TreeMap<>();
+        for (UsedField each : fields) {
+            boolean isImmutable = ImmutableValues.isImmutable(each.now);
+            if (isImmutable || !each.isOmitted) {
+                values.put(
+                        each.field.getDeclaringClass().getName() + "." + each.key(),
+                        isImmutable || each.mode == TaskEnvelope.VALUE ? each.now : null);
+            }
+        }
+        return values;
     }
 
     /**

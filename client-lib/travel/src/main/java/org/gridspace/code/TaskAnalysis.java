@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -151,6 +153,25 @@ final class TaskAnalysis {
         return reachability != null && reachability.usesUnlistedClasses();
     }
 
+    /** Returns the analysis of the tasks' code. Not for {@link #UNKNOWN}. */
+    FieldReachability reachability() {
+        return Objects.requireNonNull(reachability);
+    }
+
+    TaskCodeClasses namedClasses() {
+        return named;
+    }
+
+    /** Returns the current values of the static fields that the tasks use, by qualified name. */
+    SortedMap<String, @Nullable Object> fieldValuesByName() {
+        return fields == null ? new TreeMap<>() : fields.byName();
+    }
+
+    /** Returns what {@link TaskRebuilder} has to know of these tasks. */
+    TaskOutline outline() {
+        return TaskOutline.of(classes, fields == null ? List.of() : fields.all());
+    }
+
     UnsentFieldWarnings unsentFields() {
         return unsentFields;
     }
@@ -257,7 +278,7 @@ final class TaskAnalysis {
      * Adds the classes that are not on the listed class path, such as those that JShell keeps in memory, and the
      * unlisted classes that they reference.
      */
-    private void addUnlisted(Map<String, byte[]> files) {
+    void addUnlisted(Map<String, byte[]> files) {
         Set<String> seen = new HashSet<>();
         Map<ClassLoader, Set<String>> listed = new HashMap<>();
         Deque<ClassFile> next = new ArrayDeque<>();

@@ -54,7 +54,7 @@ public final class TaskOutcomeSerializer {
         return bytes.toByteArray();
     }
 
-    /** Serializes an object that resolves to a large result, followed by the serialized length of that result. */
+    /** Serializes an object that resolves to the bytes of a large result, followed by the serialized length of that result. */
     public static byte[] ofPlaceholder(Object placeholder, int length) throws IOException {
         byte[] bytes = of(placeholder);
         return ByteBuffer.allocate(bytes.length + TRAILER_BYTES)

@@ -137,7 +137,13 @@ public final class TaskPacker {
         byte[] bytes = new TaskEnvelope(settings.encoded(), values.constant(), body, false).toByteArray();
         CodeJar jar = kind.jar(job.files(settings.properties()));
         return new PackedTask(
-                bytes, jar, kind.java(), kind.usesSharedObjects(), kind.usesSpaceState(), previous.libraryClasses());
+                bytes,
+                jar,
+                kind.java(),
+                kind.usesSharedObjects(),
+                kind.usesSpaceState(),
+                previous.libraryClasses(),
+                kind::outline);
     }
 
     private PackedTask packGraph(
@@ -196,7 +202,8 @@ public final class TaskPacker {
                         kind.java(),
                         kind.usesSharedObjects(),
                         kind.usesSpaceState(),
-                        graph.libraryClasses());
+                        graph.libraryClasses(),
+                        kind::outline);
             }
             // Another kind uses other static fields, whose values may add more classes.
             next.createLabels(functions, rules);
@@ -281,7 +288,7 @@ public final class TaskPacker {
     }
 
     @SuppressWarnings("try") // The route only has to be open.
-    private TaskAnalysis kindOf(TaskClasses classes, ClassShippingRules rules) {
+    TaskAnalysis kindOf(TaskClasses classes, ClassShippingRules rules) {
         TaskAnalysis known = kinds.get(classes);
         if (known == null) {
             List<String> warnings = new ArrayList<>();

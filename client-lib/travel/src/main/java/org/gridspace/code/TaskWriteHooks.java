@@ -121,6 +121,7 @@ final class TaskWriteHooks implements WriteHooks {
     TaskWriteHooks forStoredValue() {
         var hooks = new TaskWriteHooks(usedFields, rules, blobs);
         hooks.outerClass = outerClass;
+        hooks.sendsAllFields = sendsAllFields;
         hooks.enclosingClasses.addAll(enclosingClasses);
         return hooks;
     }

@@ -3,6 +3,7 @@ package org.gridspace.worker;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridFunction;
@@ -53,5 +54,18 @@ final class OutageTasks {
         byte[] bytes = new byte[length];
         new Random(seed).nextBytes(bytes);
         return bytes;
+    }
+
+    /** Waits for ever after its checkpoint, unless it has resumed from that. */
+    static GridCallable<String> resuming() {
+        return () -> {
+            String restored = JobSpace.current().<String>restore().orElse(null);
+            if (restored == null) {
+
+                JobSpace.current().checkpoint("latest");
+                new CountDownLatch(1).await();
+            }
+            return restored;
+        };
     }
 }

@@ -28,6 +28,7 @@ import org.gridspace.discovery.GridMember;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobEntry;
@@ -192,6 +193,22 @@ class SpaceOutageIT {
             assertSquares(submitSquares(idle, 2));
             assertThat(get(grid.executor("after").submit(OutageTasks.count()))).isEqualTo(1);
             assertThat(printed.toString(StandardCharsets.UTF_8)).contains("15 min", "gridspace.timeout.space-outage");
+        }
+    }
+
+    @Test
+    void restart_keepsTheCheckpointsOfUnfinishedTasks() throws Exception {
+        worker.pause(false);
+        try (Grid grid = connect();
+                GridExecutor pool = grid.executor("checkpoints")) {
+            GridFuture<String> task = pool.submit(OutageTasks.resuming());
+
+            await().atMost(PATIENCE).until(() -> task.history().contains("the program has a copy of its checkpoint"));
+
+            stopSpace();
+            startSpace();
+
+            assertThat(get(task)).isEqualTo("latest");
         }
     }
 

@@ -134,9 +134,11 @@ final class BackgroundRunRegistry {
     }
 
     /** Returns whether a command waits until this process registers itself. */
- static boolean isAwaited() { return System.getProperty(RUN_ID_PROPERTY) != null; }
+    static boolean isAwaited() {
+        return System.getProperty(RUN_ID_PROPERTY) != null;
+    }
 
- /** Records the tracker of the grid that this process has launched, if the process was started in the background. */
+    /** Records the tracker of the grid that this process has launched, if the process was started in the background. */
     void recordTracker(String address) throws IOException {
         String id = System.getProperty(RUN_ID_PROPERTY);
         if (id != null) {

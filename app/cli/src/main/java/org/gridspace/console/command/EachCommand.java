@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gridspace.cache.CacheSettings;
+import org.gridspace.cache.SavedFailure;
 import org.gridspace.console.each.EachRun;
 import org.gridspace.console.each.Halt;
 import org.gridspace.console.each.Inputs;
@@ -164,21 +166,28 @@ public final class EachCommand extends BaseCommand {
             names = {"--transferfile", "--tf"},
             paramLabel = "FILE",
             description =
-                    "On a grid, send this file or folder, such as {}, with each command. May be repeated. Default: none.")
+                    "On a grid, send this file or folder, such as {}, with each command; for --cache, an input. May be repeated. Default: none.")
     private List<String> sent = new ArrayList<>();
 
     @Option(
             names = {"--basefile", "--bf"},
             paramLabel = "FILE",
-            description = "On a grid, send this file or folder once for all commands. May be repeated. Default: none.")
+            description =
+                    "On a grid, send this file or folder once for all commands; for --cache, an input. May be repeated. Default: none.")
     private List<String> shared = new ArrayList<>();
 
     @Option(
             names = "--return",
             paramLabel = "FILE",
             description =
-                    "On a grid, fetch this file or folder, such as {.}.out, when a command has succeeded. May be repeated. Default: none.")
+                    "On a grid, fetch this file or folder, such as {.}.out, when a command has succeeded; for --cache, an output. May be repeated. Default: none.")
     private List<String> returned = new ArrayList<>();
+
+    @Option(
+            names = "--cache",
+            description =
+                    "Run only the commands that are new, have failed or have changed. A command changes with its text, the variables in it, and the content of its declared inputs and of each argument or word that names a file. For the others, restore standard output and the files of --return. The cache cannot see other files, such as those behind a wildcard or in a folder that is only a word, nor programs on the PATH, other variables, servers or the clock. Default: off.")
+    private boolean caches;
 
     @Option(
             names = "--cores",
@@ -229,7 +238,7 @@ public final class EachCommand extends BaseCommand {
             Halt rule = Halt.parse(halt);
             var plan = new EachRun.Plan(
                     Template.ofCommand(command, quotes, !pipesParts),
-                    isRemote ? new Transfers(sent, shared, returned) : Transfers.NONE,
+                    transfers(isRemote),
                     rule,
                     jobs == null && isRemote && rule.isSoon() ? slotsOfGrid() : jobs(isRemote),
                     keepsOrder,
@@ -239,11 +248,33 @@ public final class EachCommand extends BaseCommand {
             Inputs inputs = inputs(words.subList(command.size(), words.size()), plan.jobs());
             try (var report = new Report(isTagged, isDryRun ? null : jobLog, isRemote ? "grid" : ":")) {
                 var run = new EachRun(plan, inputs, report);
-                return isDryRun ? run.print() : isRemote ? runOnGrid(run, command, workers) : runHere(run, plan.jobs());
+                return isDryRun
+                        ? run.print()
+                        : isRemote ? runOnGrid(run, command, workers) : runHere(run, command, plan.jobs());
             }
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw UsageErrors.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    private Transfers transfers(boolean isRemote) {
+        if (isRemote) {
+            return Transfers.onGrid(sent, shared, returned);
+        }
+        return caches ? Transfers.here(sent, shared, returned) : Transfers.NONE;
+    }
+
+    /** Returns the name of the job and of its cache. */
+    private static String nameOf(List<String> command) {
+        return command.isEmpty()
+                ? NAME
+                : NAME + "-" + command.get(0).strip().split("\\s", 2)[0].replaceAll(".*/|[^\\w.-]", "");
+    }
+
+    private JobOptions.Builder options(EachRun run, List<String> command) {
+        System.setProperty(SavedFailure.PROPERTY, "false"); // a command is repeated more easily in a shell
+        System.clearProperty(CacheSettings.PROPERTY);
+        return caches ? JobOptions.builder().cache(run.cacheSettings(nameOf(command))) : JobOptions.builder();
     }
 
     @SuppressWarnings("checkstyle:RegexpSinglelineJava")
@@ -308,7 +339,7 @@ public final class EachCommand extends BaseCommand {
         return changes;
     }
 
-    private int runHere(EachRun run, int slots) throws IOException {
+    private int runHere(EachRun run, List<String> command, int slots) throws IOException {
         if (Os.isLinux()
                 && Runtime.version().feature() <= LAST_JAVA_WITH_VFORK
                 && System.getProperty(LAUNCH_MECHANISM) == null) {
@@ -316,29 +347,28 @@ public final class EachCommand extends BaseCommand {
         }
 
         try (Grid grid = InProcessGrid.start(Math.min(slots, MAX_JOBS));
-                GridExecutor pool = grid.executor(NAME)) {
+                GridExecutor pool =
+                        grid.executor(nameOf(command), options(run, command).build())) {
             Runtime.getRuntime().addShutdownHook(new Thread(EachRun::stopChildren));
             return run.run(pool, true, showsProgress || ProgressBar.isTerminal());
         }
     }
 
     private int runOnGrid(EachRun run, List<String> command, @Nullable Workers workers) throws Exception {
-        JobOptions.Builder options = JobOptions.builder()
+        JobOptions.Builder options = options(run, command)
                 .slots(cores)
                 .env(variables.toArray(String[]::new))
                 .trustedWorkersOnly();
         if (programMemory != null) {
             options.programMemory(programMemory);
         }
-        String name = command.isEmpty()
-                ? NAME
-                : NAME + "-" + command.get(0).strip().split("\\s", 2)[0].replaceAll(".*/|[^\\w.-]", "");
+        String name = nameOf(command);
         if (workers != null) {
             try (CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(
                             EmbeddedGrid.launch(List.of(launch.hasPolicy() ? workers : workers.unconfined())));
                     GridExecutor pool = own.get().executor(name, options.build())) {
                 return runOnLaunched(run, pool, own);
-}
+            }
         }
         try (ProgramGridSelector selected = ProgramGridSelector.join("each", network, space, err());
                 Grid grid = Grid.connect(network.network(), selected.space());
@@ -347,13 +377,15 @@ public final class EachCommand extends BaseCommand {
         }
     }
 
-private int runOnLaunched(EachRun run, GridExecutor pool, CloseOnShutdown<EmbeddedGrid> own) throws Exception {
- try {
- int exitCode = run.run(pool, false, showsProgress || ProgressBar.isTerminal());
- own.blockIfShuttingDown();
- return exitCode;
- } catch (IllegalStateException e) { // each machine's reason has been printed
- throw own.get().ready().isCompletedExceptionally() ? new IllegalStateException(ProgramGridSelector.NO_WORKER, e) : e;
- }
-}
+    private int runOnLaunched(EachRun run, GridExecutor pool, CloseOnShutdown<EmbeddedGrid> own) throws Exception {
+        try {
+            int exitCode = run.run(pool, false, showsProgress || ProgressBar.isTerminal());
+            own.blockIfShuttingDown();
+            return exitCode;
+        } catch (IllegalStateException e) { // each machine's reason has been printed
+            throw own.get().ready().isCompletedExceptionally()
+                    ? new IllegalStateException(ProgramGridSelector.NO_WORKER, e)
+                    : e;
+        }
+    }
 }

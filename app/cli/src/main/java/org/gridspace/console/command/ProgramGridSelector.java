@@ -1,12 +1,12 @@
 package org.gridspace.console.command;
 
-import org.gridspace.console.outcome.CommandFailedException;
-import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberQuery;
@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class ProgramGridSelector implements AutoCloseable {
     static final String NO_WORKER = "no worker could be started";
 
- /** A cluster may take hours to grant a worker, but a wrong host or option fails within this time. */
- private static final long FIRST_WORKER_SECONDS = 10;
+    /** A cluster may take hours to grant a worker, but a wrong host or option fails within this time. */
+    private static final long FIRST_WORKER_SECONDS = 10;
 
- private static final int LOCAL_WORKERS = 2;
+    private static final int LOCAL_WORKERS = 2;
     private static final String MESSAGE_PREFIX = "gridspace run: ";
 
     private final String space;
@@ -57,10 +57,10 @@ final class ProgramGridSelector implements AutoCloseable {
     static ProgramGridSelector launch(String command, Workers workers, PrintWriter err) throws IOException {
         CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(EmbeddedGrid.launch(List.of(workers)));
         if (BackgroundRunRegistry.isAwaited() && failsAtOnce(own.get())) {
- own.close();
- throw new CommandFailedException(ExitCode.UNREACHABLE, NO_WORKER);
- }
- own.get().ready().exceptionally(failure -> {
+            own.close();
+            throw new CommandFailedException(ExitCode.UNREACHABLE, NO_WORKER);
+        }
+        own.get().ready().exceptionally(failure -> {
             err.println("gridspace " + command + ": " + NO_WORKER);
             err.flush();
             DaemonThreads.start("gridspace-exit", () -> System.exit(ExitCode.UNREACHABLE.number()));
@@ -72,10 +72,13 @@ final class ProgramGridSelector implements AutoCloseable {
     }
 
     private static boolean failsAtOnce(EmbeddedGrid grid) {
- return grid.ready().handle((ready, failure) -> failure != null).completeOnTimeout(false, FIRST_WORKER_SECONDS, TimeUnit.SECONDS).join();
- }
+        return grid.ready()
+                .handle((ready, failure) -> failure != null)
+                .completeOnTimeout(false, FIRST_WORKER_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
 
- /** Joins a grid without naming a space, or starts a local grid with two workers if no tracker responds. */
+    /** Joins a grid without naming a space, or starts a local grid with two workers if no tracker responds. */
     static ProgramGridSelector joinOrStart(LookupOptions network, PrintWriter err) throws Exception {
         GridLookup lookup;
         try {

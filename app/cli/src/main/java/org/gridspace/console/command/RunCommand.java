@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Stack;
+import org.gridspace.cache.CacheSettings;
+import org.gridspace.cache.SavedFailure;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.program.UserProgram;
@@ -46,7 +48,7 @@ import picocli.CommandLine.Parameters;
                     + " grid given by --tracker or found on this network. If no grid is found, a"
                     + " temporary grid with two workers is started on this machine.",
             "With --ssh, --slurm, --kubernetes or --launch-with, Grid.connect() gets a temporary grid whose workers run on other machines.",
-            "The options --console, --read, --write, --programs and --unconfined, and those that start workers, count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before program arguments that look like these options."
+            "The options --cache, --console, --read, --write, --programs and --unconfined, and those that start workers, count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before program arguments that look like these options."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class RunCommand extends BaseCommand implements ExampleRunningCommand {
@@ -90,6 +92,13 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
                     + " after the program has ended until Enter is pressed. Default: off.")
     private boolean console;
 
+    @Option(
+            names = "--cache",
+            preprocessor = BeforeProgramOnly.class,
+            description =
+                    "Keep the results of every job under the job's name, and reuse those of earlier runs whose code, values and settings are the same. Default: off.")
+    private boolean caches;
+
     @Mixin
     private AccessOptions accessOptions;
 
@@ -115,6 +124,8 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
     public Integer call() throws Exception {
         if (!console && args.contains(ESCAPE + CONSOLE)) {
             warn("passing --console to the program; for a web console, put it before " + program);
+        } else if (!caches && args.contains(ESCAPE + "--cache")) {
+            warn("passing --cache to the program; to cache its results, put it before " + program);
         } else if (!launch.isGiven()
                 && args.stream().anyMatch(argument -> argument.matches(ESCAPE + "--(ssh|slurm|kubernetes)(=.*)?"))) {
             warn("passing all options after " + program + " to the program; to start workers, put "
@@ -123,6 +134,9 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         args.replaceAll(argument -> argument.replace(ESCAPE, ""));
         if (UsageErrors.validate(LocalConsole::requestedPort) == ConsoleProvider.NO_PORT && console) {
             System.setProperty(LocalConsole.PROPERTY, "true"); // for the program's own call to Grid.local
+        }
+        if (caches) {
+            System.setProperty(CacheSettings.PROPERTY, "true");
         }
         Workers workers = launch.workers(space != null || network.isNamed());
         CommandLineAccess access = accessOptions.install(launch);
@@ -203,6 +217,7 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
 
     private int run(UserProgram opened, @Nullable Workers workers) throws Exception {
         boolean isNamed = space != null || network.isNamed();
+        System.getProperties().putIfAbsent(SavedFailure.PROPERTY, "true");
         if (network.network().insecureNetwork()) {
             System.setProperty(ConnectOptions.INSECURE_NETWORK, "true"); // for the program's own call to Grid.connect
         }
@@ -212,7 +227,7 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
                         ? ProgramGridSelector.join("run", network, space, err())
                         : ProgramGridSelector.joinOrStart(network, err()))) {
             if (isNamed || workers != null && BackgroundRunRegistry.isAwaited()) {
- property.getProperty(LazyGridUriProperties.NAME); // connect now: a grid that was named must exist
+                property.getProperty(LazyGridUriProperties.NAME); // connect now: a grid that was named must exist
             }
             BackgroundRunRegistry.ofThisUser()
                     .registerCurrentProcess(Path.of(program).getFileName().toString());

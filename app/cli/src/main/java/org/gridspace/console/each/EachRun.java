@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.cache.CacheSettings;
 import org.gridspace.common.SelfContained;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
@@ -96,6 +97,16 @@ public final class EachRun {
         this.plan = plan;
         this.inputs = inputs;
         this.report = report;
+    }
+
+    /** Returns the settings with which the job of this run reuses the results of earlier ones. */
+    public CacheSettings cacheSettings(String name) {
+        return new CacheSettings(
+                name,
+                "",
+                new CommandKeys(
+                        plan.transfers(),
+                        number -> Objects.requireNonNull(running.get(number)).arguments()));
     }
 
     static int exitCode(long failures) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number its number, from 1
  * @param part its standard input, if it has any
- * @param folder the files of its own working directory, or null if it has none
+ * @param folder the files that it needs and makes, or null if none are declared
  */
 record ShellCommand(
         long number,
@@ -47,8 +47,10 @@ record ShellCommand(
 
     /**
      * The files that a command needs and makes, under names that are relative to its working directory.
+     *
+     * @param isOwn whether the command gets a new directory, rather than that of the process
      */
-    record Folder(List<GridFile> sent, List<String> returned) implements Serializable {}
+    record Folder(List<GridFile> sent, List<String> returned, boolean isOwn) implements Serializable {}
 
     /**
      * The outcome of a command.
@@ -84,7 +86,7 @@ record ShellCommand(
         settings.variables()
                 .forEach((name, value) -> environment.compute(name, (same, old) -> value.isEmpty() ? null : value));
         environment.put("PARALLEL_SEQ", Long.toString(number));
-        Path directory = folder == null ? null : prepare(folder);
+        Path directory = folder == null || !folder.isOwn() ? null : prepare(folder);
         builder.directory(directory == null ? null : directory.toFile());
         long startMillis = System.currentTimeMillis();
         int exitCode = execute(builder);
@@ -94,11 +96,11 @@ record ShellCommand(
         }
         List<@Nullable GridFile> files = new ArrayList<>();
         List<String> undeclared = new ArrayList<>();
-        if (exitCode == 0 && folder != null && directory != null) {
+        if (exitCode == 0 && folder != null) {
             folder.returned().stream()
-                    .map(directory::resolve)
+                    .map(name -> directory == null ? Path.of(name) : directory.resolve(name))
                     .forEach(path -> files.add(Files.exists(path) ? GridFile.of(path) : null));
-            undeclared.addAll(undeclaredIn(directory, folder));
+            undeclared.addAll(directory == null ? List.of() : undeclaredIn(directory, folder));
         }
         return new Result(
                 exitCode,

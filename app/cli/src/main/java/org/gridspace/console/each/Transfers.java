@@ -15,20 +15,60 @@ import org.jspecify.annotations.Nullable;
  * names a transferred file outside this process's working directory is replaced with a name inside that one. Immutable.
  */
 public final class Transfers {
-    /** For commands that use this machine's files. */
-    public static final Transfers NONE = new Transfers(List.of(), List.of(), List.of());
+    /** For commands that use this machine's files, and keep nothing. */
+    public static final Transfers NONE = here(List.of(), List.of(), List.of());
 
     private final List<Template> sent;
     private final List<GridFile> shared;
+    private final List<String> sharedNames;
     private final List<Template> returned;
+    private final boolean isHere;
+
+    private Transfers(List<String> sent, List<String> shared, List<String> returned, boolean isHere) {
+        this.sent = sent.stream().map(Template::ofName).toList();
+        this.shared = isHere
+                ? List.of()
+                : shared.stream()
+                        .map(name -> GridFile.of(Path.of(name)).named(inside(name)))
+                        .toList();
+        this.sharedNames = List.copyOf(shared);
+        this.returned = returned.stream().map(Template::ofName).toList();
+        this.isHere = isHere;
+    }
 
     /** Takes the values of {@code --transferfile}, {@code --basefile} and {@code --return}. */
-    public Transfers(List<String> sent, List<String> shared, List<String> returned) {
-        this.sent = sent.stream().map(Template::ofName).toList();
-        this.shared = shared.stream()
-                .map(name -> GridFile.of(Path.of(name)).named(inside(name)))
+    public static Transfers onGrid(List<String> sent, List<String> shared, List<String> returned) {
+        return new Transfers(sent, shared, returned, false);
+    }
+
+    /** Like {@link #onGrid}, for commands that use this machine's files. Only the cache needs to know these. */
+    public static Transfers here(List<String> sent, List<String> shared, List<String> returned) {
+        return new Transfers(sent, shared, returned, true);
+    }
+
+    boolean isHere() {
+        return isHere;
+    }
+
+    /** Returns the declared inputs of a command that are not sent with it. */
+    List<String> inputsHere(List<String> arguments, long number) {
+        return isHere ? inputs(arguments, number) : List.of();
+    }
+
+    private List<String> inputs(List<String> arguments, long number) {
+        return Stream.concat(sharedNames.stream(), sent.stream().map(name -> name.expand(arguments, number)))
                 .toList();
-        this.returned = returned.stream().map(Template::ofName).toList();
+    }
+
+    /** Returns the files of a command that are sent with it, or that are only its output. */
+    List<String> declared(List<String> arguments, long number) {
+        List<String> inputs = inputs(arguments, number);
+        return Stream.concat(
+                        isHere ? Stream.empty() : inputs.stream(),
+                        returned.stream()
+                                .map(name -> name.expand(arguments, number))
+                                .filter(name -> !inputs.contains(name) && !arguments.contains(name)))
+                .toList();
     }
 
     private boolean isEmpty() {
@@ -52,7 +92,7 @@ public final class Transfers {
     /** Returns the arguments as the command gets them. */
     List<String> rename(List<String> arguments) {
         List<String> renamed = new ArrayList<>(arguments);
-        for (int i = 0; i < arguments.size() && !isEmpty(); i++) {
+        for (int i = 0; i < arguments.size() && !isEmpty() && !isHere; i++) {
             String given = arguments.get(i);
             if (leavesFolder(given)) {
                 List<String> before = namesFor(renamed);
@@ -75,10 +115,18 @@ public final class Transfers {
                 .toList();
     }
 
-    /** Returns the files of one command, or null if it needs no working directory. */
+    /** Returns the files of one command, or null if it has none. */
     ShellCommand.@Nullable Folder folderOf(List<String> arguments, long number) {
+        if (isHere && !returned.isEmpty()) {
+            return new ShellCommand.Folder(
+                    List.of(),
+                    returned.stream()
+                            .map(name -> name.expand(arguments, number))
+                            .toList(),
+                    false);
+        }
         List<String> renamed = rename(arguments);
-        return isEmpty()
+        return isEmpty() || isHere
                 ? null
                 : new ShellCommand.Folder(
                         Stream.concat(
@@ -89,7 +137,8 @@ public final class Transfers {
                                 .toList(),
                         returned.stream()
                                 .map(name -> inside(name.expand(renamed, number)))
-                                .toList());
+                                .toList(),
+                        true);
     }
 
     /** Saves the files of a command that has succeeded, under the declared names. Returns those that it has not made. */
@@ -101,16 +150,22 @@ public final class Transfers {
             if (file == null) {
                 missing.add(name);
             } else {
-                save(file, Path.of(name));
+                save(file, Path.of(name), isHere);
                 file.release();
             }
         }
         return missing;
     }
 
-    /** Several commands may return the same folder, so its files are added. */
-    private static void save(GridFile file, Path target) throws IOException {
-        if (!file.isFolder()) {
+    /**
+     * Several commands may return the same folder, so its files are added.
+     *
+     * @param keepsEqual whether a target with the same content keeps its time
+     */
+    private static void save(GridFile file, Path target, boolean keepsEqual) throws IOException {
+        if (keepsEqual && Files.exists(target) && GridFile.of(target).content().hasContentOf(file.content())) {
+            return;
+        } else if (!file.isFolder()) {
             file.saveAs(target);
             return;
         }

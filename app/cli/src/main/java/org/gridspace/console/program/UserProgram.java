@@ -40,6 +40,13 @@ public final class UserProgram implements AutoCloseable {
                 : ofJar(ProgramJar.open(file), errors);
     }
 
+    /** Returns the class path of a program that is opened as by {@link #open}. */
+    public static List<URL> classPathOf(Path file, PrintWriter errors) throws IOException {
+        try (UserProgram program = open(file, errors)) {
+            return List.of(program.loader.getURLs());
+        }
+    }
+
     /** Like {@link #open}, but for a source file and with the given compiler. */
     static UserProgram compiled(SourceFile source, SourceCompiler compiler, PrintWriter errors) {
         List<Path> libraries = SourceDependencies.of(source);

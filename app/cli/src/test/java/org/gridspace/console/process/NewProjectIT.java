@@ -35,7 +35,7 @@ class NewProjectIT {
 
         Path project = folder.resolve("my first program");
         addSharedCounter(project);
- addLaunchingProgram(project);
+        addLaunchingProgram(project);
         Path image = SandboxImage.find(folder, false).home();
         assertThat(run(project, "mvn", "-B", "-ntp", repository, "-Dgridspace.sandbox.image=" + image, "package"))
                 .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
@@ -44,8 +44,8 @@ class NewProjectIT {
         assertThat(run(project, java(), "-cp", jar, "myfirstprogram.MasterWorker"))
                 .isEqualToIgnoringNewLines("Primes below 2,000,000: 148933");
         assertThat(run(project, "env", "XDG_CACHE_HOME=" + folder, java(), "-cp", jar, "myfirstprogram.Launching"))
- .isEqualToIgnoringNewLines("[1, 4, 9]");
- String newest = Os.java(NewestJdkIT.newestJdk()).toString();
+                .isEqualToIgnoringNewLines("[1, 4, 9]");
+        String newest = Os.java(NewestJdkIT.newestJdk()).toString();
         assertThat(run(project, newest, "-Dsun.misc.unsafe.memory.access=deny", "-jar", jar))
                 .isEqualTo(run(project, newest, "-jar", jar))
                 .isNotBlank()

@@ -277,11 +277,11 @@ class SshIT {
         }
     }
 
-@Test
- void detach_withAMisspeltHost_fails() throws Exception {
- try (Launched run = lab.gridspace("run", "--ssh", "absent", "--detach", "primes")) {
- assertThat(run.awaitExit(Lab.PATIENCE)).isEqualTo(4);
- assertThat(run.err()).anyMatch(line -> line.contains("`ssh absent true`"));
- }
- }
+    @Test
+    void detach_withAMisspeltHost_fails() throws Exception {
+        try (Launched run = lab.gridspace("run", "--ssh", "absent", "--detach", "primes")) {
+            assertThat(run.awaitExit(Lab.PATIENCE)).isEqualTo(4);
+            assertThat(run.err()).anyMatch(line -> line.contains("`ssh absent true`"));
+        }
+    }
 }

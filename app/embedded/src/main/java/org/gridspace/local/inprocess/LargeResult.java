@@ -1,21 +1,15 @@
 package org.gridspace.local.inprocess;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.io.ObjectStreamException;
 import java.io.Serializable;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.gridspace.graph.ObjectGraph;
-import org.gridspace.graph.ReadHooks;
-import org.gridspace.travel.ResultHeader;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A placeholder for a task result that is too large for an entry. When the program that submitted the task deserializes
- * the placeholder, the real result replaces it. Until then, or until the grid is closed, the serialized result is kept
+ * the placeholder, the bytes of the real result replace it. Until then, or until the grid is closed, the serialized result is kept
  * in this process. Immutable.
  */
 final class LargeResult implements Serializable {
@@ -27,17 +21,17 @@ final class LargeResult implements Serializable {
 
     private final long number;
 
-    private record PendingResult(ByteArrayInputStream bytes, ClassLoader program, InProcessTaskPool grid) {}
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    private record PendingResult(byte[] bytes, InProcessTaskPool grid) {}
 
     private LargeResult(long number) {
         this.number = number;
     }
 
     /** Stores a result that {@link org.gridspace.code.TaskOutcomeSerializer#of} has serialized and returns its placeholder. */
-    static LargeResult of(byte[] result, ClassLoader program, InProcessTaskPool grid) {
+    static LargeResult of(byte[] result, InProcessTaskPool grid) {
         long number = NUMBERS.incrementAndGet();
-        var graph = new ByteArrayInputStream(result, ResultHeader.BYTES, result.length - ResultHeader.BYTES);
-        PENDING_RESULTS.put(number, new PendingResult(graph, program, grid));
+        PENDING_RESULTS.put(number, new PendingResult(result, grid));
         return new LargeResult(number);
     }
 
@@ -46,16 +40,12 @@ final class LargeResult implements Serializable {
         PENDING_RESULTS.values().removeIf(waiting -> waiting.grid == grid);
     }
 
-    private @Nullable Object readResolve() throws ObjectStreamException {
+    private Object readResolve() throws ObjectStreamException {
         PendingResult waiting = PENDING_RESULTS.remove(number);
         if (waiting == null) {
             throw new InvalidObjectException("the task's result is no longer available because its grid is closed"
                     + "; get all results before you close the grid");
         }
-        try {
-            return ObjectGraph.read(waiting.bytes, waiting.program, ReadHooks.TRUSTING);
-        } catch (IOException | ClassNotFoundException e) {
-            throw new InvalidObjectException(e.toString());
-        }
+        return waiting.bytes;
     }
 }

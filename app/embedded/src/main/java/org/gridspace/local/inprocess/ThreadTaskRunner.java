@@ -185,7 +185,7 @@ final class ThreadTaskRunner implements TaskRunner {
         byte[] bytes = ReferencedSharedObjects.inResult(
                 () -> task == null ? TaskOutcomeSerializer.of(value) : TaskOutcomeSerializer.ofTask(value, task));
         return bytes.length > QueuedTaskEntry.MAX_BYTES && entry.subtask == null
-                ? TaskOutcomeSerializer.ofPlaceholder(LargeResult.of(bytes, program, threads), bytes.length)
+                ? TaskOutcomeSerializer.ofPlaceholder(LargeResult.of(bytes, threads), bytes.length)
                 : bytes;
     }
 

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,8 @@ public final class FileContent implements Serializable {
     /** Not a field, so that it is neither sent nor compared. */
     private static final Map<FileContent, LocalFile> PLACES = Collections.synchronizedMap(new WeakHashMap<>());
 
+    private static final Set<FileContent> REUSED =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private static final ThreadLocal<@Nullable List<FileContent>> ARRIVED = new ThreadLocal<>();
 
     private final @Nullable UUID id;
@@ -135,8 +138,38 @@ public final class FileContent implements Serializable {
         return sentFrom;
     }
 
+    /** Returns the SHA-256 of the bytes, or of a folder's archive. The caller must not modify it. */
+    public byte[] digest() throws IOException {
+        LocalFile file = reachable();
+        if (bytes != null) {
+            return LocalFile.digestOf(out -> out.write(bytes));
+        } else if (file == null) {
+            throw new IOException("the content of a file is not on this machine");
+        }
+        return file.digest();
+    }
+
+    /** Records that an earlier run has made this object. If it stands for a file of that run, its ID means nothing now. */
+    public void markAsReused() {
+        if (id != null) {
+            REUSED.add(this);
+        }
+    }
+
+    /** Returns whether two objects have the same content, and false if that cannot be read. */
+    public boolean hasContentOf(FileContent other) {
+        try {
+            return kind == other.kind && size() == other.size() && Arrays.equals(digest(), other.digest());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Returns whether two objects stand for the same value. */
     public boolean isSameAs(FileContent other) {
+        if (id != null && other.id != null && !id.equals(other.id)) {
+            return (REUSED.contains(this) || REUSED.contains(other)) && hasContentOf(other);
+        }
         return id != null
                 ? id.equals(other.id)
                 : other.id == null && Objects.equals(blob, other.blob) && Arrays.equals(bytes, other.bytes);

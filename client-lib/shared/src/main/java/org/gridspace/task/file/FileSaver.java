@@ -130,7 +130,7 @@ public final class FileSaver {
     }
 
     /** Deletes as much of a file or folder as it can. Follows no link. */
-    static void delete(Path root) {
+    public static void delete(Path root) {
         Deque<Path> found = new ArrayDeque<>();
         for (var open = new ArrayDeque<>(List.of(root)); !open.isEmpty(); ) {
             Path path = open.pop();

@@ -12,6 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -43,6 +46,7 @@ public final class LocalFile {
     private volatile @Nullable Cleaner cleaner;
     private volatile @Nullable Runnable deletion;
     private volatile boolean isReleased;
+    private volatile byte @Nullable [] digest;
 
     LocalFile(Path path, char kind, long from, long length, long fileLength, @Nullable FileTime modified) {
         this.path = path;
@@ -168,6 +172,26 @@ public final class LocalFile {
         @Override
         public void close() throws IOException {
             file.close();
+        }
+    }
+
+    /** Returns the SHA-256 of what {@link #writeTo} writes. The caller must not modify it. */
+    byte[] digest() throws IOException {
+        requireUnchanged();
+        byte[] known = digest;
+        if (known == null) {
+            known = digestOf(this::writeTo);
+            digest = known;
+        }
+        return known;
+    }
+
+    static byte[] digestOf(TaskFiles.Source content) throws IOException {
+        try (var out = new DigestOutputStream(OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
+            content.writeTo(out);
+            return out.getMessageDigest().digest();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IOException(e);
         }
     }
 

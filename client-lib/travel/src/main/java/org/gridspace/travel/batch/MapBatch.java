@@ -69,6 +69,26 @@ public final class MapBatch implements Callable<@Nullable Object> {
         return elements;
     }
 
+    /** Returns a task that runs only the elements from one position to another, and returns the result of the last as it is. */
+    public Callable<@Nullable Object> replaying(int first, int last) {
+        return new Callable<@Nullable Object>() {
+            @Override
+            @SuppressWarnings({"unchecked", "NullAway", "checkstyle:IllegalCatch"
+            }) // the function may take null and throw
+            public @Nullable Object call() throws Exception {
+                var mapper = (GridFunction<@Nullable Object, @Nullable Object>) function;
+                for (int i = first; i < last; i++) {
+                    try {
+                        mapper.apply(elements.get(i));
+                    } catch (Exception | AssertionError | StackOverflowError e) {
+                        continue; // as the batch has done
+                    }
+                }
+                return mapper.apply(elements.get(last));
+            }
+        };
+    }
+
     private boolean has(int option) {
         return (options & option) != 0;
     }
