@@ -3,7 +3,7 @@ package org.gridspace.cache;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a job caches its results. Immutable.
+ * The settings of a job's result cache. Immutable.
  *
  * @param dataVersion vouches for the files and servers that tasks reach by name; null if nothing does
  */

@@ -27,7 +27,7 @@ public final class ResultLog {
     private static final int ATTACHMENT_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     /**
-     * What a worker has returned. Treated as immutable.
+     * The bytes and files of a worker's result. Treated as immutable.
      *
      * @param value the worker's bytes, or none if they are in the first attachment
      * @param attachments continue with the files in the value, in the order of its deserialization

@@ -43,6 +43,8 @@ public record SavedFailure(Path folder) {
         /** Such as "Element 9000". */
         WHAT,
         MACHINE,
+        /** The working directory of the program. */
+        DIRECTORY,
         FAILURE,
         /** The position of the element in its batch; absent for a task that is no batch. */
         POSITION,

@@ -1,4 +1,4 @@
-/** What programs keep on the user's disk for later runs: results, and failed tasks. docs/internals/result-cache.md has the formats. Its only threads write to the disk. It knows nothing of jobs. */
+/** Keeps results and failed tasks on the user's disk for later runs. docs/internals/result-cache.md has the formats. Its only threads write to the disk. It knows nothing of jobs. */
 @Internal
 @NullMarked
 package org.gridspace.cache;

@@ -22,7 +22,7 @@ final class CacheReport {
     private final LongAdder computed = new LongAdder();
     private final Set<String> changes = new LinkedHashSet<>(); // guarded by this, as are the next fields
     private final Set<String> said = new HashSet<>();
-    private boolean hasCodeChanged;
+    private boolean isNoticeSettled;
     private volatile boolean isNoticeDue;
 
     CacheReport(String cache, Consumer<String> out) {
@@ -46,10 +46,15 @@ final class CacheReport {
         }
     }
 
+    synchronized void onChangedSettings(List<String> labels) {
+        changes.addAll(labels);
+        isNoticeSettled |= !labels.isEmpty(); // accepting the code would not help
+    }
+
     synchronized void onChangedCode(List<String> labels, boolean isAdopted) {
         changes.addAll(labels);
-        isNoticeDue |= !labels.isEmpty() && !hasCodeChanged;
-        hasCodeChanged |= !labels.isEmpty();
+        isNoticeDue |= !labels.isEmpty() && !isNoticeSettled;
+        isNoticeSettled |= !labels.isEmpty();
         if (isAdopted) {
             once("adopted", "Accepting the results of the previous code");
         }

@@ -116,6 +116,7 @@ final class FailureSaver {
             files.put(Key.TASK_NUMBER, task.number());
             files.put(Key.WHAT, what);
             files.put(Key.MACHINE, machine);
+            files.put(Key.DIRECTORY, Path.of("").toAbsolutePath());
             files.put(Key.FAILURE, DeathCertificate.cleaned(ElementFailed.describe(failed.failure), MAX_MESSAGE));
             if (batch != null) {
                 files.put(Key.POSITION, failed.position);

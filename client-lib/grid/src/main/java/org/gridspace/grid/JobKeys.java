@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.gridspace.cache.CacheSettings;
 import org.gridspace.cache.KeyHistory;
 import org.gridspace.code.ProgramJvm;
@@ -59,9 +61,15 @@ final class JobKeys {
 
     private record Environment(EnvironmentStamp stamp, Digest digest) {}
 
-    /** @param refusal why such tasks are not cached, or null if they are */
+    /**
+     * @param namedFiles the files that string constants in the code name, which a library may open
+     * @param refusal why such tasks are not cached, or null if they are
+     */
     private record Code(
-            Digest digest, boolean usesTaskNumber, @Nullable String refusal) {}
+            Digest digest,
+            List<Path> namedFiles,
+            boolean usesTaskNumber,
+            @Nullable String refusal) {}
 
     /**
      * A task, a function or an element.
@@ -161,23 +169,23 @@ final class JobKeys {
                     .add(code.digest)
                     .add(task.values().digest())
                     .build();
-            return new Described(keyOf(all, task.values()), task.values(), code.usesTaskNumber);
+            return new Described(keyOf(all, task.values(), code.namedFiles), task.values(), code.usesTaskNumber);
         }
 
         Described ofElement(@Nullable Object element) {
             ValueDigest value = values.ofValue(settings.rules().keyOf(element));
-            return new Described(keyOf(value.digest(), value), value, false);
+            return new Described(keyOf(value.digest(), value, List.of()), value, false);
         }
 
-        private TaskKey keyOf(Digest digest, ValueDigest value) {
+        private TaskKey keyOf(Digest digest, ValueDigest value, List<Path> more) {
             if (value.holdsAddress() && settings.dataVersion() == null) {
                 throw new NotCacheableException(withAdvice("holds a URL"));
             }
             jars.classNames().addAll(value.libraryClasses());
-            if (value.paths().isEmpty() && value.files().isEmpty()) {
+            if (value.paths().isEmpty() && value.files().isEmpty() && more.isEmpty()) {
                 return new TaskKey(digest, List.of());
             }
-            List<TaskKey.PathContent> paths = value.paths().stream()
+            List<TaskKey.PathContent> paths = Stream.concat(value.paths().stream(), more.stream())
                     .map(path -> new TaskKey.PathContent(path, contents.apply(path)))
                     .toList();
             Map<String, Digest> parts = new TreeMap<>();
@@ -200,13 +208,27 @@ final class JobKeys {
         if (code == null) {
             Optional<String> access = settings.dataVersion() == null ? kind.outsideAccess() : Optional.empty();
             code = access.isPresent()
-                    ? new Code(Digest.NONE, false, withAdvice(access.get()))
-                    : new Code(identify(kind, future), kind.usesTaskNumber(), null);
+                    ? new Code(Digest.NONE, List.of(), false, withAdvice(access.get()))
+                    : new Code(
+                            identify(kind, future),
+                            settings.dataVersion() == null ? filesNamedIn(kind) : List.of(),
+                            kind.usesTaskNumber(),
+                            null);
             codes.put(kind, code);
             report.onChangedValues(
                     access.isPresent() ? List.of() : history.changesIn(values.variablesOf(function, kind)));
         }
         return code;
+    }
+
+    private static List<Path> filesNamedIn(Kind kind) {
+        return kind.strings().stream()
+                .sorted()
+                .map(File::new)
+                .filter(File::isFile)
+                .map(File::toPath)
+                .filter(file -> !file.startsWith("/proc") && !file.startsWith("/sys"))
+                .toList();
     }
 
     private Digest identify(Kind kind, TaskFuture<?> future) {
@@ -269,7 +291,7 @@ final class JobKeys {
                     .forEach((name, value) -> parts.merge(labelOfSetting(name), Digest.of(value), Digest::then));
             known = new Environment(stamp, Digest.of(parts));
             environment = known;
-            report.onChangedValues(history.changesIn("a setting", "", known.digest, parts, parts.keySet()));
+            report.onChangedSettings(history.changesIn("a setting", "", known.digest, parts, parts.keySet()));
         }
         return known.digest;
     }

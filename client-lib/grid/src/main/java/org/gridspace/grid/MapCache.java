@@ -62,7 +62,7 @@ final class MapCache {
     }
 
     /**
-     * How a slice would be sent.
+     * The settings with which a slice would be sent.
      *
      * @param maxCount the most elements of a batch
      * @param isBare see {@link MapBatch#BARE}
@@ -141,7 +141,7 @@ final class MapCache {
         return new Miss(slice.index(), slice.count(), plan, keys, isChained);
     }
 
-    /** Puts a slice back if it was read ahead in vain. */
+    /** Puts a slice back if it is longer than a batch, because hits were expected. */
     private boolean isTooLong(ElementSlice slice, Plan plan) {
         boolean wasWidened = readAhead > 0 || slice.index() == wantedIndex;
         readAhead = 0;

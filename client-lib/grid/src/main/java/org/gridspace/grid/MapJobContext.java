@@ -58,7 +58,7 @@ record MapJobContext(
     }
 
     /**
-     * How a batch is sent.
+     * The settings with which a batch is sent.
      *
      * @param maxRetries the most times that the task may be retried, whatever the job's options allow
      * @param failedAt the ID of a worker to avoid, because the elements have failed there, or empty

@@ -40,7 +40,9 @@ record TaskKey(Digest values, List<PathContent> paths, Digest digest) {
         for (PathContent before : paths) {
             Digest content = now.apply(before.path);
             if (!before.content.equals(Digest.NONE) && !before.content.equals(content)) {
-                throw new NotCacheableException("uses " + before.path + ", which has changed while it ran");
+                throw new NotCacheableException(
+                        "uses " + before.path
+                                + ", which has changed while it ran. If that is its output, return a GridFile instead, or with `each` name it with --return");
             }
             after.add(new PathContent(before.path, content));
         }

@@ -17,6 +17,11 @@ final class OutsideCalls {
 
     private OutsideCalls() {}
 
+    /** Returns whether a text is a path that leads out of the folder against which it is resolved. */
+    static boolean leavesFolder(String text) {
+        return text.equals("..") || text.startsWith("../");
+    }
+
     /** Returns what a call does, such as "opens files by name (with Path.of)", or null if it stays inside the task. */
     static @Nullable String describe(String owner, String name, String descriptor) {
         if (!owner.startsWith("java")) {

@@ -39,7 +39,7 @@ public final class TaskDigester {
     private final Map<List<Object>, Kind> kinds = new ConcurrentHashMap<>();
     private final WeakIdentityMap<Memory> memories = new WeakIdentityMap<>(); // guarded by itself
 
-    /** What is known of a large value. A snapshot is taken only when a second task holds the value. */
+    /** The last digest of a large value. A snapshot is taken only when a second task holds the value. */
     private static final class Memory {
         private volatile boolean wasSeen;
         private volatile SoftReference<@Nullable Remembered> last = new SoftReference<>(null);
@@ -50,7 +50,7 @@ public final class TaskDigester {
     /** The digest of a task with its static fields, and the kind of its code. */
     public record Task(ValueDigest values, Kind kind) {}
 
-    /** What all tasks with the same classes and lambdas have in common. Compared by identity. Immutable. */
+    /** The code of all tasks with the same classes and lambdas. Compared by identity. Immutable. */
     public static final class Kind {
         private final TaskAnalysis analysis;
         private final List<ProgramCode.Root> lambdas;
@@ -98,6 +98,11 @@ public final class TaskDigester {
 
         /** Returns how the code reaches files or servers that none of its values names, if it does. */
         public Optional<String> outsideAccess() {
+            if (strings().stream().anyMatch(OutsideCalls::leavesFolder)
+                    && analysis.reachability().providedCalls().stream()
+                            .anyMatch(call -> call.owner().matches("java/nio/file/Path|java/io/File"))) {
+                return Optional.of("opens files by name (with .. in a path)");
+            }
             return analysis.reachability().providedCalls().stream()
                     .flatMap(call ->
                             Stream.ofNullable(OutsideCalls.describe(call.owner(), call.name(), call.descriptor())))

@@ -12,7 +12,7 @@ import org.gridspace.code.ClassReferences.Member;
 import org.objectweb.asm.Type;
 
 /**
- * What a serialized task relies on in the program's code. Class names are binary names. Immutable.
+ * The parts of the program's code on which a serialized task relies. Class names are binary names. Immutable.
  *
  * @param needed see {@link TaskClasses#needed}
  * @param capturing see {@link TaskClasses#capturingClasses}

@@ -187,8 +187,8 @@ public final class TaskRebuilder {
         Set<Class<?>> classes = new HashSet<>();
         for (String name : names) {
             classes.add(ClassFile.load(name, loader)
-                    .orElseThrow(() ->
-                            new IllegalArgumentException("its class " + name + " is missing or cannot be loaded")));
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "its class " + name + "  is missing, or needs a library or a newer Java")));
         }
         return classes;
     }

@@ -62,6 +62,9 @@ public final class CacheCommand extends BaseCommand {
     private int list() {
         var table = new Table("NAME", "SIZE", "LAST USED");
         for (CacheFolder each : CacheFolder.all()) {
+            if (!name.isEmpty() && !each.equals(CacheFolder.named(name))) {
+                continue;
+            }
             KeptFolders.Usage usage = KeptFolders.usageOf(each.path());
             table.add(
                     each.name(),

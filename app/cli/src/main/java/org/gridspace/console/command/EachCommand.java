@@ -186,7 +186,7 @@ public final class EachCommand extends BaseCommand {
     @Option(
             names = "--cache",
             description =
-                    "Run only the commands that are new, have failed or have changed. A command changes with its text, the variables in it, and the content of its declared inputs and of each argument or word that names a file. For the others, restore standard output and the files of --return. The cache cannot see other files, such as those behind a wildcard or in a folder that is only a word, nor programs on the PATH, other variables, servers or the clock. Default: off.")
+                    "Run only the commands that are new, have failed or have changed. A command changes with its text, the variables in it, and the content of its declared inputs and of each argument or word that names a file or folder. For the others, restore standard output and the files of --return. The cache cannot see other files, such as those behind a wildcard or the word `.` and outputs that the command does not name, nor programs on the PATH, other variables, servers or the clock. Default: off.")
     private boolean caches;
 
     @Option(

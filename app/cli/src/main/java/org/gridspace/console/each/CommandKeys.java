@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.cache.CacheSettings;
@@ -24,7 +25,7 @@ final class CommandKeys implements CacheSettings.Rules {
             Pattern.compile("(?:'[^']*+'|\"[^\"]*+\"|\\\\.|[^\\s'\"\\\\;|&<>()`])++", Pattern.DOTALL);
 
     private static final Pattern QUOTED = Pattern.compile("'([^']*+)'|\"([^\"]*+)\"|\\\\(.)", Pattern.DOTALL);
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*+)");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*+)}?");
     private static final Pattern NOT_DATA = Pattern.compile("/(dev|proc|sys)(/.*)?");
 
     private final Transfers transfers;
@@ -60,30 +61,44 @@ final class CommandKeys implements CacheSettings.Rules {
         };
     }
 
-    /** A folder counts only as an argument or a declared input. As a word, it is more often {@code .} or the place for the output. */
+    /** A word does not count if it is a folder such as {@code .} or {@code /}, or holds the declared output. */
     private List<Path> filesOf(ShellCommand command) {
         List<String> given = arguments.apply(command.number());
+        List<Path> declared = transfers.declared(given, command.number()).stream()
+                .flatMap(CommandKeys::pathOf)
+                .toList();
+        List<Path> inner = Stream.concat(Stream.of(Path.of("")), declared.stream())
+                .map(CommandKeys::absolute)
+                .toList();
         Set<Path> files = new LinkedHashSet<>();
         Stream.concat(given.stream(), transfers.inputsHere(given, command.number()).stream())
                 .flatMap(CommandKeys::pathOf)
                 .forEach(files::add);
         wordsOf(command.line())
                 .flatMap(CommandKeys::pathOf)
-                .filter(path -> !Files.isDirectory(path))
+                .filter(path -> inner.stream().noneMatch(each -> each.startsWith(absolute(path))))
                 .forEach(files::add);
-        transfers.declared(given, command.number()).stream()
-                .flatMap(CommandKeys::pathOf)
-                .forEach(files::remove);
+        declared.forEach(files::remove);
         return List.copyOf(files);
     }
 
-    /** Returns the words, and the values in those that look like {@code --input=FILE}. */
-    static Stream<String> wordsOf(String line) {
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+
+    /** Returns the words, also with their variables replaced, and the values in those that look like {@code --input=FILE}. */
+    private static Stream<String> wordsOf(String line) {
         return WORD.matcher(line)
                 .results()
                 .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2$3"))
                 .flatMap(word ->
                         Stream.of(word, word.substring(word.indexOf('=') + 1)).distinct())
+                .flatMap(word -> Stream.of(
+                                word,
+                                VARIABLE.matcher(word)
+                                        .replaceAll(found -> Matcher.quoteReplacement(
+                                                String.valueOf(System.getenv(found.group(1))))))
+                        .distinct())
                 .map(word -> word.startsWith("~/") ? UserFolder.base() + word.substring(1) : word);
     }
 

@@ -1,5 +1,6 @@
 package org.gridspace.console.replay;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.cache.SavedFailure;
 import org.gridspace.cache.SavedFailure.Key;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Replay implements AutoCloseable {
     private final SavedFailure failure;
     private final FileDigests digests = new FileDigests();
-    private final Path scratch = Files.createTempDirectory("gridspace-replay-");
+    private final Path scratch = Files.createTempDirectory("gridspace-replay-").toAbsolutePath();
     private final List<Path> classPath = new ArrayList<>();
     private Path jar;
 
@@ -124,11 +126,17 @@ public final class Replay implements AutoCloseable {
         command.addAll(List.of(
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "-cp",
-                System.getProperty("java.class.path"),
+                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                        .map(entry -> new File(entry).getAbsolutePath())
+                        .collect(Collectors.joining(File.pathSeparator)),
                 ReplayMain.class.getName()));
         Stream.concat(Stream.of(failure.folder(), runsBatch, hasOtherCode, scratch, jar), classPath.stream())
                 .forEach(each -> command.add(each.toString()));
-        Process process = new ProcessBuilder(command).inheritIO().start();
+        var directory = new File(failure.description().getOrDefault(Key.DIRECTORY.name(), ""));
+        Process process = new ProcessBuilder(command)
+                .directory(directory.isDirectory() ? directory : null)
+                .inheritIO()
+                .start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             process.destroyForcibly();
             close();

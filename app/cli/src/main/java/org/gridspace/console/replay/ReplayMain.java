@@ -47,9 +47,9 @@ public final class ReplayMain {
                         : Executors.callable((Runnable) Objects.requireNonNull(task)));
         if (hasPassed && !Boolean.parseBoolean(args[2])) {
             String machine = saved.getOrDefault(Key.MACHINE.name(), "");
-            System.err.println(
-                    "gridspace replay: it succeeds here. " + (machine.isEmpty() ? "In the job" : "On " + machine)
-                            + ", it failed with " + saved.get(Key.FAILURE.name()));
+            System.err.println("gridspace replay: it succeeds here, with this machine's limits and today's files. "
+                    + (machine.isEmpty() ? "In the job" : "On " + machine) + ", it failed with "
+                    + saved.get(Key.FAILURE.name()));
         }
         System.exit(hasPassed ? 0 : 1);
     }

@@ -246,4 +246,25 @@ class ResumeIT {
         Files.writeString(folder.resolve("data"), "y".repeat(300_000));
         assertThat(run("replay", id).err()).contains("data has changed");
     }
+
+    @Test
+    void each_noticesFoldersInTheCommand_butNotThatOfItsOutput() throws Exception {
+        Path data =
+                Files.writeString(Files.createDirectory(folder.resolve("in")).resolve("data"), "old");
+        Files.createDirectory(folder.resolve("out"));
+        String[] words = {
+            "each",
+            "--cache",
+            "--return",
+            "out/{}",
+            "cp in/d* out && (cd in; cat {}) && ls . > /dev/null",
+            ":::",
+            "data"
+        };
+        run(words);
+        assertThat(run(words).err()).contains("1 result reused");
+        Files.writeString(data, "new");
+
+        assertThat(run(words).out()).isEqualTo("new");
+    }
 }

@@ -378,6 +378,18 @@ class ResultReuseTest {
     }
 
     @Test
+    void taskThatLeavesItsFolder_alwaysRuns() throws Exception {
+        Path inner = Files.createDirectory(folder.resolve("inner"));
+        Program<String> reading = pool ->
+                pool.submit(() -> Files.readString(inner.resolve("../outer"))).get();
+        Files.writeString(folder.resolve("outer"), "old");
+        runs.run(grid, reading);
+        Files.writeString(folder.resolve("outer"), "new");
+
+        assertThat(runs.run(grid, reading).value()).isEqualTo("new");
+    }
+
+    @Test
     void tasksWithSharedState_alwaysRun() throws Exception {
         GridAtomicLong counter = grid.atomicLong("counter");
         Program<Long> counting =

@@ -200,6 +200,29 @@ class StaleResultTest {
                 .isNotEqualTo(answer);
     }
 
+    @Test
+    void fileThatALibraryOpens_countsIfAConstantNamesIt() throws Exception {
+        String parsing = "javax.xml.parsers.DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(\""
+                + folder.resolve("c.xml") + "\").getDocumentElement().getTagName()";
+        CacheRuns runs = original.copy();
+        Files.writeString(folder.resolve("c.xml"), "<old/>");
+        runs.run(() -> runWith("outer(1)", parsing));
+        Files.writeString(folder.resolve("c.xml"), "<new/>");
+
+        assertThat(runs.run(() -> runWith("outer(1)", parsing)).value()).contains("new");
+    }
+
+    @Test
+    void accept_ofCodeThatNeverReachedAMapping_adoptsNothingOlder() throws Exception {
+        CacheRuns runs = original.copy();
+        String lastLambda = "answer.add(pool.map(Stream.of(1, 2)";
+        runs.run(() -> runWith("2301", "2302", lastLambda, "if (args.length > 0) return; " + lastLambda));
+
+        Run<String> accepted = runs.run(() -> acceptAndRunWith("2301", "2302", "1201", "1202"));
+
+        assertThat(accepted.value()).contains("4607");
+    }
+
     private String acceptAndRunWith(String... edits) throws Exception {
         CacheFolder.named("heights").accept();
         return runWith(edits);
