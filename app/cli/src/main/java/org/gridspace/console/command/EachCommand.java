@@ -382,7 +382,7 @@ public final class EachCommand extends BaseCommand {
             int exitCode = run.run(pool, false, showsProgress || ProgressBar.isTerminal());
             own.blockIfShuttingDown();
             return exitCode;
-        } catch (IllegalStateException e) { // each machine's reason has been printed
+        } catch (RuntimeException e) { // each machine's reason has been printed
             throw own.get().ready().isCompletedExceptionally()
                     ? new IllegalStateException(ProgramGridSelector.NO_WORKER, e)
                     : e;

@@ -13,6 +13,7 @@ import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.Workers;
+import org.gridspace.grid.launch.LaunchSettings;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.local.EmbeddedGrid;
@@ -22,8 +23,11 @@ import org.jspecify.annotations.Nullable;
 final class ProgramGridSelector implements AutoCloseable {
     static final String NO_WORKER = "no worker could be started";
 
-    /** A cluster may take hours to grant a worker, but a wrong host or option fails within this time. */
+    /** A cluster may take hours to grant a worker, but a wrong option fails within this time. */
     private static final long FIRST_WORKER_SECONDS = 10;
+
+    /** Each attempt to reach a host that is switched off takes seconds. */
+    private static final long SSH_SECONDS = 60;
 
     private static final int LOCAL_WORKERS = 2;
     private static final String MESSAGE_PREFIX = "gridspace run: ";
@@ -56,7 +60,7 @@ final class ProgramGridSelector implements AutoCloseable {
     /** Starts a grid with workers on other machines. If none can be started, the process exits, because no program on that grid can finish. */
     static ProgramGridSelector launch(String command, Workers workers, PrintWriter err) throws IOException {
         CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(EmbeddedGrid.launch(List.of(workers)));
-        if (BackgroundRunRegistry.isAwaited() && failsAtOnce(own.get())) {
+        if (BackgroundRunRegistry.isAwaited() && failsAtOnce(own.get(), workers.settings())) {
             own.close();
             throw new CommandFailedException(ExitCode.UNREACHABLE, NO_WORKER);
         }
@@ -71,10 +75,12 @@ final class ProgramGridSelector implements AutoCloseable {
         return selector;
     }
 
-    private static boolean failsAtOnce(EmbeddedGrid grid) {
+    private static boolean failsAtOnce(EmbeddedGrid grid, LaunchSettings settings) {
+        boolean startsAtOnce =
+                settings.kind() == LaunchSettings.Kind.SSH && settings.number(LaunchSettings.Key.MIN, 1) > 0;
         return grid.ready()
                 .handle((ready, failure) -> failure != null)
-                .completeOnTimeout(false, FIRST_WORKER_SECONDS, TimeUnit.SECONDS)
+                .completeOnTimeout(false, startsAtOnce ? SSH_SECONDS : FIRST_WORKER_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs the scale rows on two small grids, and checks their counts but not their times. The grids run at the same time,
  * because they mostly wait.
  */
+@Tag("alone") // nodes gossip at a fixed rate, so a restart that other tests slow down counts more connections
 class BenchScaleIT {
     private static final int FEW = 8;
     private static final int MANY = 32;

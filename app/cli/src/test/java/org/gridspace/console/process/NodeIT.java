@@ -109,6 +109,7 @@ class NodeIT {
                     .containsExactlyInAnyOrder(
                             "lock",
                             "private-lock",
+                            "machine",
                             "orders",
                             "node.log",
                             "node.log.1",

@@ -2,6 +2,7 @@ package org.gridspace.console.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,9 +17,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gridspace.cache.KeptFolders;
+import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -266,5 +269,31 @@ class ResumeIT {
         Files.writeString(data, "new");
 
         assertThat(run(words).out()).isEqualTo("new");
+    }
+
+    @Test
+    void cacheOnAFullDisk_givesAWarningAndMisses() throws Exception {
+        assumeTrue(new ProcessBuilder("unshare", "-rm", "true").start().waitFor() == 0, "namespaces are not available");
+        String each = "\"$0\" each --cache -k 'seq {}' ::: 10 100000 20 200000 | wc -l";
+        var shell = new ProcessBuilder(
+                        "unshare",
+                        "-rm",
+                        "sh",
+                        "-c",
+                        "mount -t tmpfs -o size=256k,mode=700 none small && " + each + " && " + each,
+                        SourceCheckout.file("gridspace").toString())
+                .directory(folder.toFile())
+                .redirectOutput(folder.resolve("out").toFile())
+                .redirectError(folder.resolve("err").toFile());
+        shell.environment()
+                .put(
+                        "GRIDSPACE_CACHE_DIR",
+                        Files.createDirectory(folder.resolve("small")).toString());
+
+        assertThat(shell.start().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
+
+        assertThat(Files.readAllLines(folder.resolve("out"))).containsExactly("300030", "300030");
+        assertThat(folder.resolve("err")).content().contains("Continuing without storing results");
     }
 }

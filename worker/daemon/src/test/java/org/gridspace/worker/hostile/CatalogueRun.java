@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.failure.RequestDenied;
 import org.gridspace.testkit.SmallClassPath;
 import org.gridspace.worker.hostile.Line.Outcome;
 import org.gridspace.worker.sandbox.SandboxLevel;
@@ -75,7 +76,14 @@ public final class CatalogueRun {
         thread.start();
     }
 
-    /** A ground that ran out of time among its neighbours is tried once more with the machine to itself. What it finds wrong is never tried again. */
+    /** All grounds share one heap, so floods on several at once can fill it for a moment. */
+    private static boolean isSpaceFull(Throwable failure) {
+        return failure instanceof RequestDenied
+                ? String.valueOf(failure.getMessage()).contains("the space is full")
+                : failure.getCause() != null && isSpaceFull(failure.getCause());
+    }
+
+    /** A ground that ran out of time or heap among its neighbours is tried once more with the machine to itself. What it finds wrong is never tried again. */
     private static List<Line> all(List<Callable<List<Line>>> grounds) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE);
         List<Line> lines = new ArrayList<>();
@@ -85,7 +93,9 @@ public final class CatalogueRun {
                 try {
                     lines.addAll(tried.get(i).get());
                 } catch (ExecutionException e) {
-                    if (!(e.getCause() instanceof TimeoutException || e.getCause() instanceof GridUnavailable)) {
+                    if (!(e.getCause() instanceof TimeoutException
+                            || e.getCause() instanceof GridUnavailable
+                            || isSpaceFull(e))) {
                         throw e;
                     }
                     lines.addAll(grounds.get(i).call());
