@@ -7,7 +7,7 @@ import org.gridspace.task.GridCallable;
 /** Measures the result cache on two local workers; see cache.sh. Each argument names a measurement. */
 public class CacheBench {
     private static final int MILLION = 1_000_000;
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = 7;
 
     private static int spin(int value) {
         for (long end = System.nanoTime() + 1_000_000; System.nanoTime() - end < 0; ) {
@@ -37,12 +37,14 @@ public class CacheBench {
         try (Grid grid = Grid.local(2)) {
             if (args[0].equals("cost")) {
                 for (boolean maps : new boolean[] {true, false}) {
+                    slow(grid, cached, maps); // warms up
                     double[] ratios = new double[ROUNDS];
                     for (int i = 0; i < ROUNDS; i++) {
                         ratios[i] = slow(grid, cached, maps) / slow(grid, JobOptions.standard(), maps);
                     }
                     java.util.Arrays.sort(ratios);
-                    System.out.printf("time for tasks of 1 ms with the cache, relative to without, by %s: %.2f%n", maps ? "map" : "submit", ratios[ROUNDS / 2]);
+                    System.out.printf("time for tasks of 1 ms with the cache, relative to without, by %s: %.2f (%.2f to %.2f)%n",
+                            maps ? "map" : "submit", ratios[ROUNDS / 2], ratios[0], ratios[ROUNDS - 1]);
                 }
             } else if (args[0].equals("submit")) {
                 try (GridExecutor pool = grid.executor("trivial")) {
