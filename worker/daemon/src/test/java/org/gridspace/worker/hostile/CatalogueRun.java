@@ -26,6 +26,7 @@ import org.gridspace.worker.sandbox.SandboxLevel;
  * "controlled" to make the attacks in a plain JVM, too. Prints a line an attack.
  */
 public final class CatalogueRun {
+    private static final String NOT_SENT = "the space rejected the task: LIMIT: the space is full";
     private static final int SIDE_BY_SIDE = 3;
 
     private final Path folder;
@@ -79,7 +80,7 @@ public final class CatalogueRun {
     /** All grounds share one heap, so floods on several at once can fill it for a moment. */
     private static boolean isSpaceFull(Throwable failure) {
         return failure instanceof RequestDenied
-                ? String.valueOf(failure.getMessage()).contains("the space is full")
+                ? String.valueOf(failure.getMessage()).contains(NOT_SENT)
                 : failure.getCause() != null && isSpaceFull(failure.getCause());
     }
 
@@ -107,12 +108,15 @@ public final class CatalogueRun {
         return lines;
     }
 
-    /** Whoever was contained, but late among its neighbours, is tried once more with the machine to itself, and that counts. */
+    /** An attack that was contained late, or not even sent because its neighbours had filled the heap, is tried once more alone, and that counts. */
     private List<Line> again(List<Line> lines) throws Exception {
         List<Line> counted = new ArrayList<>(lines);
         for (int i = 0; i < counted.size(); i++) {
             Line line = counted.get(i);
-            if (line.isContained() && line.isNextLate() && !line.ground().equals(PlainGround.NAME)) {
+            boolean wasNotSent =
+                    line.outcome() == Outcome.UNCLEAR && line.detail().contains(NOT_SENT);
+            if ((wasNotSent || line.isContained() && line.isNextLate())
+                    && !line.ground().equals(PlainGround.NAME)) {
                 Catalogued late = Catalogued.all().stream()
                         .filter(attack -> attack.title().equals(line.title())
                                 && attack.group().equals(line.group()))
