@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
                     + " security manager and once with neither (outrigger-flat); Redis,"
                     + " if redis-server is installed; and a"
                     + " bare TCP echo server. The report shows the median and range over all rounds, and the"
-                    + " per-round ratio to Outrigger. Unless a row states otherwise,"
+                    + " median ratio to each other server. Unless a row states otherwise,"
                     + " it uses 200-byte payloads, loopback and an in-memory space. All processes stop when"
                     + " the command exits. Running all space rows takes about half an hour.",
             "The task rows measure tasks from submit to get on two workers, and check every result. They compare"
@@ -163,7 +163,10 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
                     + " Requires --against. Default: all operations.")
     private String only = "";
 
-    @Option(names = "--check", description = "Exit with code 1 unless all performance targets were met. Default: off.")
+    @Option(
+            names = "--check",
+            description = "Exit with code 1 if a measurement of Gridspace failed. With --against, exit with code 1 if"
+                    + " an operation needs more than 1.1 times the CPU time of the other release. Default: off.")
     private boolean check;
 
     @Override
@@ -227,8 +230,8 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
         return options;
     }
 
-    private int code(boolean reached) {
-        return (reached || !check ? ExitCode.DONE : ExitCode.FAILED).number();
+    private int code(boolean passed) {
+        return (passed || !check ? ExitCode.DONE : ExitCode.FAILED).number();
     }
 
     private void progress(String line) {

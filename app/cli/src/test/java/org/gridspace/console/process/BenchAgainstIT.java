@@ -24,12 +24,9 @@ class BenchAgainstIT {
     void bench_againstThePreviousRelease_comparesEachOperation() throws Exception {
         try (Launched run = bench(PreviousRelease.dist())) {
             int code = run.awaitExit(Launched.LONGEST);
-            assertThat(run.out())
-                    .as("%s", run.err())
-                    .anyMatch(line -> line.matches("take +[0-9.]+ +[0-9.]+ +[0-9.]+ .*met"));
-            assertThat(run.out())
-                    .anyMatch(line -> line.matches("write, kept on disk +[0-9.]+ +[0-9.]+ +[0-9.]+ .*met"));
-            assertThat(run.out()).anyMatch(line -> line.matches("trivial task, .* +[0-9.]+ .*met"));
+            assertThat(run.out()).as("%s", run.err()).anyMatch(line -> line.matches("take +[0-9.]+ +[0-9.]+ +[0-9.]+"));
+            assertThat(run.out()).anyMatch(line -> line.matches("write, kept on disk +[0-9.]+ +[0-9.]+ +[0-9.]+"));
+            assertThat(run.out()).anyMatch(line -> line.matches("trivial task, .* +[0-9.]+"));
             assertThat(code).isZero();
         }
     }

@@ -27,6 +27,7 @@ class BenchTasksIT {
                         "10ms",
                         "map",
                         "map-loop",
+                        "k-means",
                         "chain",
                         "broadcast",
                         "results",
@@ -34,14 +35,14 @@ class BenchTasksIT {
                         "thumbnails",
                         "folder",
                         "captured"))
-                .containsPattern("^grid: .* gridspace +threads +to reach\n")
+                .containsPattern("^grid: .* gridspace +threads\n")
                 .containsPattern("(?m)^trivial, task/s .*\n  speed-up of gridspace +[0-9.]+ ×$")
                 .containsPattern("sandbox level of the Gridspace workers: (full|os|jvm|process)");
     }
 
     @Test
     void bench_rowsWithGridsOfTheirOwn_measuresEach() throws Exception {
-        assertThat(bench("start", "stream", "delay"))
+        assertThat(bench("start", "exit", "first-trips", "stream", "delay"))
                 .containsPattern("stream, part 10, task/s +[0-9]")
                 .containsPattern("stream, sandbox of worker-2, peak MB +[0-9]");
     }
@@ -69,14 +70,14 @@ class BenchTasksIT {
             assertThat(rows).allSatisfy(row -> assertThat(report).containsPattern("(?m)^" + row + ", .*  [0-9]"));
             JsonNode metrics = new ObjectMapper().readTree(json.toFile()).get("metrics");
             Stream.of(rows)
-                    .filter(row -> !row.equals("start") && !row.equals("new-program"))
+                    .filter(row -> !row.matches("start|exit|new-program"))
                     .forEach(row -> assertProcessorTime(row, report, metrics));
             return report;
         }
     }
 
     private static void assertProcessorTime(String row, String report, JsonNode metrics) {
-        String figure = row.matches("map.*|thumbnails|folder") ? "processor µs/element" : "processor µs/task";
+        String figure = row.matches("map.*|k-means|thumbnails|folder") ? "processor µs/element" : "processor µs/task";
         assertThat(report).containsPattern("(?m)^" + row + ", " + figure + " +[0-9]");
         assertThat(metrics)
                 .filteredOn(metric -> metric.get("work").asText().equals(row)

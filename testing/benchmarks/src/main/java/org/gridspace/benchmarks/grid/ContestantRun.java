@@ -47,8 +47,8 @@ final class ContestantRun {
     /** Measures the rows on one new grid. */
     void run(List<TaskRow> rows) throws InterruptedException {
         List<TaskRow> left = new ArrayList<>(rows);
-        if (contestant.hasStandalone() && left.remove(TaskRow.START)) {
-            measureStandaloneStart();
+        if (contestant.hasStandalone() && (left.contains(TaskRow.START) || left.contains(TaskRow.EXIT))) {
+            measureStandalone(left);
         }
         if (left.isEmpty()) {
             return;
@@ -57,13 +57,10 @@ final class ContestantRun {
         try (var session = new Session()) {
             long start = System.nanoTime();
             String address = contestant.startGrid(session);
-            if (!address.isEmpty() && left.get(0).compareTo(TaskRow.FIRST_TASKS) <= 0) {
+            if (!address.isEmpty() && left.get(0).isCold()) {
                 // The cold rows measure a new program on a grid that has already served another one.
                 timeFirstResult(session, contestant.program(session, address));
-                if (left.remove(TaskRow.START)) {
-                    record(TaskRow.START, secondsSince(start));
-                }
-                session.stop(PROGRAM);
+                finishFirstProgram(session, secondsSince(start), left);
             }
             while (!left.isEmpty()) {
                 measureOrRecordFailure(left.remove(0), session, address);
@@ -75,14 +72,34 @@ final class ContestantRun {
     }
 
     /** The first start is not recorded, because it fills the file cache and creates class archives. */
-    private void measureStandaloneStart() throws InterruptedException {
+    private void measureStandalone(List<TaskRow> left) throws InterruptedException {
         try (var session = new Session()) {
             timeFirstResult(session, contestant.standalone(session));
             session.stop(PROGRAM);
-            record(TaskRow.START, timeFirstResult(session, contestant.standalone(session)));
+            finishFirstProgram(session, timeFirstResult(session, contestant.standalone(session)), left);
         } catch (IOException e) {
-            recordFailure(TaskRow.START, e);
+            for (TaskRow row : List.of(TaskRow.START, TaskRow.EXIT)) {
+                if (left.remove(row)) {
+                    recordFailure(row, e);
+                }
+            }
         }
+    }
+
+    /** Ends a program that has its first result. Records its start and exit, and removes these rows from the list. */
+    private void finishFirstProgram(Session session, double startSeconds, List<TaskRow> left)
+            throws InterruptedException {
+        if (left.remove(TaskRow.START)) {
+            record(TaskRow.START, startSeconds);
+        }
+        if (left.remove(TaskRow.EXIT)) {
+            try {
+                record(TaskRow.EXIT, startSeconds + session.timeExit(PROGRAM));
+            } catch (IOException e) {
+                recordFailure(TaskRow.EXIT, e);
+            }
+        }
+        session.stop(PROGRAM);
     }
 
     private void measureOrRecordFailure(TaskRow row, Session session, String address) throws InterruptedException {
@@ -195,10 +212,11 @@ final class ContestantRun {
     }
 
     private void recordCpuTime(TaskRow row, WorkloadRun workload) {
-        MeasuredQuantity quantity = Set.of(TaskRow.MAP, TaskRow.MAP_LOOP, TaskRow.THUMBNAILS, TaskRow.FOLDER)
-                        .contains(row)
-                ? MeasuredQuantity.PROCESSOR_PER_ELEMENT
-                : MeasuredQuantity.PROCESSOR_PER_TASK;
+        MeasuredQuantity quantity =
+                Set.of(TaskRow.MAP, TaskRow.MAP_LOOP, TaskRow.K_MEANS, TaskRow.THUMBNAILS, TaskRow.FOLDER)
+                                .contains(row)
+                        ? MeasuredQuantity.PROCESSOR_PER_ELEMENT
+                        : MeasuredQuantity.PROCESSOR_PER_TASK;
         results.add(row.text(), name, Map.of(quantity, workload.cpuMicrosPerTask()));
     }
 

@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.gridspace.benchmarks.process.ChildProcess;
 import org.gridspace.benchmarks.process.CpuTimeSample;
 import org.gridspace.benchmarks.process.TemporaryFolder;
+import org.gridspace.benchmarks.program.TaskProgram;
 
 /** Owns the processes and the temporary files of one grid that a task benchmark has started. Confined to one thread. */
 final class Session implements AutoCloseable {
@@ -50,10 +52,27 @@ final class Session implements AutoCloseable {
     void stop(String name) {
         ChildProcess process = processes.remove(name);
         if (process != null) {
-            List<ProcessHandle> started = descendants(process);
-            process.close();
-            awaitExit(started);
-            started.forEach(ProcessHandle::destroyForcibly);
+            stop(process, descendants(process));
+        }
+    }
+
+    private static void stop(ChildProcess process, List<ProcessHandle> started) {
+        process.close();
+        awaitExit(started);
+        started.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Asks the named {@link TaskProgram} to exit, and returns the seconds until its process has ended. */
+    double timeExit(String name) throws IOException, InterruptedException {
+        ChildProcess process = Objects.requireNonNull(processes.remove(name), name);
+        List<ProcessHandle> started = descendants(process); // they cannot be found after the exit
+        try {
+            long start = System.nanoTime();
+            process.send(TaskProgram.EXIT);
+            process.awaitExit(START_TIMEOUT);
+            return (System.nanoTime() - start) / 1e9;
+        } finally {
+            stop(process, started);
         }
     }
 

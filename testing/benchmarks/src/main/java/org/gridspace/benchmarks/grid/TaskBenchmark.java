@@ -83,8 +83,11 @@ public final class TaskBenchmark {
                 system,
                 contestant,
                 rows.stream()
-                        .filter(row -> row != TaskRow.STREAM && row != TaskRow.DELAY)
+                        .filter(row -> row != TaskRow.FIRST_TRIPS && row != TaskRow.STREAM && row != TaskRow.DELAY)
                         .toList());
+        if (rows.contains(TaskRow.FIRST_TRIPS)) { // no other row may warm up its grid, or be warmed up by it
+            measureOnNewGrid(system, contestant, List.of(TaskRow.FIRST_TRIPS));
+        }
         if (rows.contains(TaskRow.STREAM)) { // the peak memory must not include that of other rows
             measureOnNewGrid(system, contestant, List.of(TaskRow.STREAM));
         }

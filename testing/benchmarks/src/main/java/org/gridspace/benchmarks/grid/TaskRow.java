@@ -6,6 +6,7 @@ import static org.gridspace.benchmarks.order.MeasuredQuantity.OF_PARALLEL_STREAM
 import static org.gridspace.benchmarks.order.MeasuredQuantity.OF_THREAD_POOL;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.P50;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.P99;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.ROUND_TIME;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.SECONDS;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.STEADINESS;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.TASKS;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
  * The task benchmarks, in the order in which they run. The name of each benchmark also selects the workload that the
@@ -29,6 +28,8 @@ import org.gridspace.benchmarks.report.PerformanceTarget;
 public enum TaskRow {
     /** Starts a grid and runs one task. */
     START("start", "Grid.local(2), from process start to the first result", 1, SECONDS),
+    /** Lets the program of {@link #START} close its grid and exit. */
+    EXIT("exit", "Grid.local(2) and one task, from process start to the program's exit", 1, SECONDS),
     /** Connects to a grid that has already served another program, and runs one task. */
     NEW_PROGRAM("new-program", "a new program on a running grid, from process start to the first result", 1, SECONDS),
     /** Runs trivial tasks before the JIT compilers have warmed up. */
@@ -58,6 +59,13 @@ public enum TaskRow {
             10_000,
             TIMES_FIXED_BATCHES,
             P50),
+    /** Runs the rounds of the k-means example, each with one broadcast and one mapping. */
+    K_MEANS(
+            "k-means",
+            "1,000 rounds of the k-means example, compared with a parallel stream",
+            1_000,
+            ROUND_TIME,
+            OF_PARALLEL_STREAM),
     /** Passes each result to the next task through the program. */
     CHAIN("chain", "a chain of 200 tasks that pass on 1 MB", 200, SECONDS),
     /** Distributes a large value explicitly. */
@@ -82,6 +90,8 @@ public enum TaskRow {
             10_000,
             TIMES_PARALLEL,
             SECONDS),
+    /** Runs one trivial task at a time on a new grid, before the JIT compilers have warmed up. */
+    FIRST_TRIPS("first-trips", "the first 5,000 round trips of a new program, without warm-up", 5_000, P50, P99),
     /** Runs a long stream of trivial tasks on a new grid. */
     STREAM("stream", "10 million tasks by submitAll: rate over time and peak memory", 10_000_000, STEADINESS),
     /** Runs short tasks on a secured grid whose space is far away. */
@@ -92,7 +102,6 @@ public enum TaskRow {
 
     private static final int MIN_COUNT = 4;
     private static final int MIN_STREAM_COUNT = 100;
-    private static final double MAX_START_RATIO = 1.3;
 
     private final String text;
     private final String title;
@@ -130,14 +139,19 @@ public enum TaskRow {
         return Math.max(this == STREAM ? MIN_STREAM_COUNT : MIN_COUNT, (int) Math.round(fullCount * percent / 100));
     }
 
-    /** Returns the quantities that the program replies with. Targets refer to the first. */
+    /** Returns the quantities that the program replies with. */
     List<MeasuredQuantity> quantities() {
         return quantities;
     }
 
     /** Returns whether the row measures a grid whose JIT compilers have warmed up. */
     boolean isWarm() {
-        return compareTo(TRIVIAL) > 0 && compareTo(STREAM) < 0;
+        return compareTo(TRIVIAL) > 0 && compareTo(FIRST_TRIPS) < 0;
+    }
+
+    /** Returns whether the row measures the start of a program, or its first tasks. */
+    boolean isCold() {
+        return compareTo(TRIVIAL) < 0 || this == FIRST_TRIPS;
     }
 
     /** Returns whether the row is measured for a system. */
@@ -146,40 +160,14 @@ public enum TaskRow {
             return this == TRIVIAL || this == ONE_MILLI || this == TEN_MILLIS;
         }
         return switch (this) {
-            case START -> system != PeerName.LOCAL; // the column of Gridspace shows Grid.local
+            case START, EXIT -> system != PeerName.LOCAL; // the column of Gridspace shows Grid.local
             case NEW_PROGRAM -> system != PeerName.LOCAL && system != PeerName.THREADS;
             case EACH -> system == PeerName.GRIDSPACE && Files.isExecutable(Path.of("/usr/bin/parallel"));
-            case MAP, MAP_LOOP, STRAGGLER, THUMBNAILS, FOLDER ->
+            case MAP, MAP_LOOP, K_MEANS, STRAGGLER, THUMBNAILS, FOLDER ->
                 system == PeerName.GRIDSPACE || system == PeerName.LOCAL;
             case STREAM, DELAY -> system == PeerName.GRIDSPACE;
-            case FIRST_TASKS, TRIVIAL, ROUND_TRIP, ONE_MILLI, TEN_MILLIS, CHAIN, BROADCAST, RESULTS, CAPTURED -> true;
-        };
-    }
-
-    /** Returns the performance targets, which are defined for the full size. */
-    public List<PerformanceTarget> targets() {
-        var metric = new Metric(text, quantities.get(0));
-        return switch (this) {
-            case START -> List.of(PerformanceTarget.atMostTimes(metric, MAX_START_RATIO, PeerName.DASK));
-            case NEW_PROGRAM -> List.of(PerformanceTarget.atMostTimes(metric, MAX_START_RATIO, PeerName.RAY));
-            case FIRST_TASKS ->
-                List.of(PerformanceTarget.timesBestOf(
-                        metric, 3, List.of(PeerName.HAZELCAST, PeerName.IGNITE, PeerName.DASK, PeerName.RAY)));
-            case TRIVIAL ->
-                List.of(
-                        PerformanceTarget.times(metric, 3, PeerName.IGNITE),
-                        PerformanceTarget.times(metric, 5, PeerName.HAZELCAST));
-            case ROUND_TRIP -> List.of();
-            case EACH, FOLDER -> List.of(PerformanceTarget.atMost(metric, 1));
-            case ONE_MILLI, MAP, THUMBNAILS -> List.of(PerformanceTarget.atLeast(metric, 85));
-            case MAP_LOOP -> List.of(PerformanceTarget.atMost(metric, 1.5));
-            case TEN_MILLIS -> List.of(PerformanceTarget.atLeast(metric, 95));
-            case CHAIN, BROADCAST, RESULTS, CAPTURED ->
-                List.of(PerformanceTarget.timesBestOf(
-                        metric, 1, List.of(PeerName.HAZELCAST, PeerName.IGNITE, PeerName.DASK)));
-            case STRAGGLER -> List.of(PerformanceTarget.atMost(metric, 250));
-            case STREAM -> List.of(PerformanceTarget.atLeast(metric, 75));
-            case DELAY -> List.of(PerformanceTarget.atLeast(metric, 80));
+            case FIRST_TASKS, FIRST_TRIPS, TRIVIAL, ROUND_TRIP, ONE_MILLI, TEN_MILLIS -> true;
+            case CHAIN, BROADCAST, RESULTS, CAPTURED -> true;
         };
     }
 }

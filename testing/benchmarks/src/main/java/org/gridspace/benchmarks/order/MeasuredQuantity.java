@@ -44,6 +44,8 @@ public enum MeasuredQuantity {
     FIRST_TASK("first task ms", false),
     /** Elapsed time per task, in milliseconds. */
     RUNTIME("ms a task", false),
+    /** Elapsed time per round of an iterative algorithm, in milliseconds. */
+    ROUND_TIME("ms a round", false),
     /** CPU time of the whole process per task, in milliseconds. */
     PROCESSOR("processor ms a task", false),
     /** Time from the restart of a server until it has answered a client of the previous process, in milliseconds. */

@@ -86,6 +86,22 @@ public final class ChildProcess implements AutoCloseable {
         return answer.substring("ready".length()).strip();
     }
 
+    /**
+     * Waits until the process exits by itself.
+     *
+     * @throws IOException if the process does not exit within {@code timeout}, or its exit code is not 0
+     */
+    public void awaitExit(Duration timeout) throws IOException, InterruptedException {
+        if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new IOException(
+                    name + " did not exit within " + timeout.toSeconds() + " s; last output: " + recentOutput.text());
+        }
+        if (process.exitValue() != 0) {
+            throw new IOException(
+                    name + " has exited with code " + process.exitValue() + "; last output: " + recentOutput.text());
+        }
+    }
+
     /** Returns the process ID. */
     public long pid() {
         return process.pid();

@@ -56,6 +56,11 @@ public final class GridspaceSystem implements TaskSystem {
     }
 
     @Override
+    public long[][] kMeans(long[][] points, int rounds) {
+        return KMeans.onGrid(pool, points, rounds);
+    }
+
+    @Override
     public void streamSquares(int count, LongConsumer results) {
         Stream<GridCallable<Long>> tasks = LongStream.range(0, count).mapToObj(n -> () -> n * n);
         try (Stream<GridFuture<Long>> done = pool.submitAll(tasks)) {

@@ -1,6 +1,7 @@
 package org.gridspace.benchmarks.program;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +21,12 @@ import java.util.concurrent.LinkedBlockingQueue;
  * elements after it. Each time it then waits for a line, so that the benchmark process can sample the CPU time.
  */
 public final class TaskProgram {
+    /** The request to close the system and exit. Unlike the end of the input, it does not cut a slow exit short. */
+    public static final String EXIT = "exit";
+
     private static final String END = "";
     private static final long EXIT_MILLIS = 4_000;
+    private static final long REQUESTED_EXIT_MILLIS = 180_000;
 
     /** Reports the start and the end of each measured part, and waits for the line that lets the workload continue. */
     private record PartReporter(BlockingQueue<String> requests, PrintStream out) implements TaskWorkloads.PartListener {
@@ -64,6 +69,7 @@ public final class TaskProgram {
             }
         } catch (Exception | LinkageError | OutOfMemoryError e) {
             out.println("@failed " + e.toString().replaceAll("\\s+", " "));
+            System.exit(1);
         }
         System.exit(0);
     }
@@ -78,13 +84,17 @@ public final class TaskProgram {
 
     private static void read(BlockingQueue<String> requests, Thread main, PrintStream out) {
         try {
-            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-                    .lines()
-                    .forEach(requests::add);
+            var lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            String line = lines.readLine();
+            // Reading must end at EXIT, because a thread that blocks in a read delays the JVM's exit.
+            while (line != null && !line.equals(EXIT)) {
+                requests.add(line);
+                line = lines.readLine();
+            }
             requests.add(END);
-            main.join(EXIT_MILLIS);
-        } catch (InterruptedException e) {
-            out.println("interrupted while waiting for the program to exit");
+            main.join(line == null ? EXIT_MILLIS : REQUESTED_EXIT_MILLIS);
+        } catch (IOException | InterruptedException e) {
+            out.println("cannot wait for a request or for the exit: " + e);
         } finally {
             Runtime.getRuntime().halt(0);
         }

@@ -37,6 +37,11 @@ public interface TaskSystem extends AutoCloseable {
         throw new UnsupportedOperationException("this system cannot map");
     }
 
+    /** Returns the centers that {@link KMeans} finds for the points in the given number of rounds. */
+    default long[][] kMeans(long[][] points, int rounds) {
+        throw new UnsupportedOperationException("this system cannot map");
+    }
+
     /** Squares each number below {@code count} in a task of its own, and delivers the results in any order. */
     default void streamSquares(int count, LongConsumer results) {
         throw new UnsupportedOperationException("this system cannot submit a stream of tasks");

@@ -75,11 +75,13 @@ public final class TaskWorkloads {
             case "first-tasks" -> reply(burst(count));
             case "trivial", "warm-up" -> reply(bestBurst(count));
             case "round-trip" -> roundTrips(count);
+            case "first-trips" -> measureRoundTrips(count, Double.POSITIVE_INFINITY);
             case "1ms" -> compute(count, iterationsPerMilli());
             case "10ms" -> compute(count, 10 * iterationsPerMilli());
             case "straggler" -> straggler(count);
             case "map" -> map(count);
             case "map-loop" -> mapLoop(count);
+            case "k-means" -> kMeans(count);
             case "captured" -> largeInput(count, false);
             case "broadcast" -> largeInput(count, true);
             case "results" -> largeResults(count);
@@ -116,24 +118,29 @@ public final class TaskWorkloads {
     }
 
     /**
-     * Replies with the median and the 99th percentile in microseconds. Bursts of tasks do not warm up the code for
-     * single tasks in a system that batches them, so unmeasured rounds come first.
+     * Measures round trips after unmeasured ones, because bursts of tasks do not warm up the code for single tasks in a
+     * system that batches them.
      */
     private void roundTrips(int count) throws InterruptedException, ExecutionException {
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-            timeRoundTrips(count);
+            timeRoundTrips(count, ROUND_TRIP_SECONDS);
         }
+        measureRoundTrips(count, ROUND_TRIP_SECONDS);
+    }
+
+    /** Replies with the median and the 99th percentile in microseconds. */
+    private void measureRoundTrips(int count, double maxSeconds) throws InterruptedException, ExecutionException {
         parts.start();
-        double[] micros = timeRoundTrips(count);
+        double[] micros = timeRoundTrips(count, maxSeconds);
         parts.end(micros.length);
         Arrays.sort(micros);
         reply(micros[micros.length / 2], micros[micros.length * 99 / 100]);
     }
 
-    private double[] timeRoundTrips(int count) throws InterruptedException, ExecutionException {
+    private double[] timeRoundTrips(int count, double maxSeconds) throws InterruptedException, ExecutionException {
         double[] micros = new double[count];
         int done = 0;
-        for (long start = System.nanoTime(); done < count && secondsSince(start) < ROUND_TRIP_SECONDS; done++) {
+        for (long start = System.nanoTime(); done < count && secondsSince(start) < maxSeconds; done++) {
             long n = done;
             long before = System.nanoTime();
             check(system.submit(() -> n * n).get() == n * n, n);
@@ -248,6 +255,26 @@ public final class TaskWorkloads {
     private double timeSquares(int count, int batchSize) {
         long start = System.nanoTime();
         check(system.sumSquares(count, batchSize) == (count - 1L) * count * (2L * count - 1) / 6, 0);
+        return secondsSince(start);
+    }
+
+    /** Replies with the mean milliseconds per round, and the speed in percent of a parallel stream. */
+    private void kMeans(int rounds) throws InterruptedException, ExecutionException {
+        long[][] points = KMeans.randomPoints();
+        long[][] expected = KMeans.sequentially(points, rounds);
+        double baseline;
+        try (var threads = new ThreadPoolSystem()) {
+            baseline = timeKMeans(threads, points, rounds, expected);
+        }
+        double seconds = measured((long) rounds * points.length, () -> timeKMeans(system, points, rounds, expected));
+        reply(1e3 * seconds / rounds, 100 * baseline / seconds);
+    }
+
+    private static double timeKMeans(TaskSystem on, long[][] points, int rounds, long[][] expected) {
+        long start = System.nanoTime();
+        if (!Arrays.deepEquals(on.kMeans(points, rounds), expected)) {
+            throw new IllegalStateException("WRONG RESULT of k-means");
+        }
         return secondsSince(start);
     }
 

@@ -1,5 +1,6 @@
 package org.gridspace.benchmarks.program;
 
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
@@ -33,16 +34,24 @@ public final class ThreadPoolSystem implements TaskSystem {
         return slice -> () -> Kernels.sliceSum(data, slice);
     }
 
-    /** Uses a parallel stream, in a pool of its own so that it has two threads on every machine. */
     @Override
     public long mapAndReduce(int count, int seeds, int iterations) {
+        return onTwoThreads(() -> LongStream.range(0, count)
+                .parallel()
+                .map(n -> Kernels.spin(n % seeds, iterations))
+                .sum());
+    }
+
+    @Override
+    public long[][] kMeans(long[][] points, int rounds) {
+        return onTwoThreads(() -> KMeans.inParallel(points, rounds));
+    }
+
+    /** Runs parallel streams in a pool of their own, so that they have two threads on every machine. */
+    private static <T> T onTwoThreads(Callable<T> streams) {
         var threads = new ForkJoinPool(THREADS);
         try {
-            return threads.submit(() -> LongStream.range(0, count)
-                            .parallel()
-                            .map(n -> Kernels.spin(n % seeds, iterations))
-                            .sum())
-                    .join();
+            return threads.submit(streams).join();
         } finally {
             threads.shutdown();
         }

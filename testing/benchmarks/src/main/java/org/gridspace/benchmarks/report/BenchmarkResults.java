@@ -90,14 +90,6 @@ public final class BenchmarkResults {
         return ratio(values(metric, PeerName.GRIDSPACE), values(metric, peer), (ours, theirs) -> ours / theirs);
     }
 
-    /**
-     * Returns the median and range of the per-round ratios of {@code metric} to {@code base}, both measured for
-     * Gridspace.
-     */
-    public Optional<MedianAndRange> quotient(Metric metric, Metric base) {
-        return ratio(values(metric, PeerName.GRIDSPACE), values(base, PeerName.GRIDSPACE), (a, b) -> a / b);
-    }
-
     private static Optional<MedianAndRange> ratio(
             List<Double> first, List<Double> second, DoubleBinaryOperator division) {
         List<Double> ratios = new ArrayList<>();

@@ -10,25 +10,21 @@ import java.util.List;
 import java.util.Map;
 import org.gridspace.benchmarks.peer.PeerName;
 
-/** Writes benchmark results as JSON, including the value of every round, the ratios and the verdicts. */
+/** Writes benchmark results as JSON, including the value of every round and the ratios. */
 public final class JsonReportWriter {
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     private JsonReportWriter() {}
 
     /** Writes the results to {@code file}, replacing its contents. */
-    public static void write(Path file, BenchmarkResults results, List<PerformanceTarget> targets) throws IOException {
+    public static void write(Path file, BenchmarkResults results) throws IOException {
         List<Map<String, Object>> metrics = new ArrayList<>();
         for (Metric metric : results.metrics()) {
             metrics.add(metric(metric, results));
         }
-        List<Map<String, Object>> verdicts = new ArrayList<>();
-        for (PerformanceTarget target : targets) {
-            verdicts.add(target(target, results));
-        }
         var all = new LinkedHashMap<String, Object>();
         all.put("metrics", metrics);
-        all.put("targets", verdicts);
+        all.put("targets", List.of()); // scripts for earlier releases expect this field
         all.put("circumstances", results.notes());
         all.put("notAvailable", results.problems());
         JSON.writeValue(file.toFile(), all);
@@ -52,16 +48,6 @@ public final class JsonReportWriter {
         object.put("rounds", rounds);
         object.put("ratios", ratios);
         results.ratio(metric, PeerName.OUTRIGGER).ifPresent(ratio -> object.put("ratioToOutrigger", ratio));
-        return object;
-    }
-
-    private static Map<String, Object> target(PerformanceTarget target, BenchmarkResults results) {
-        var object = new LinkedHashMap<String, Object>();
-        object.put("work", target.metric().work());
-        object.put("figure", target.metric().figure().text());
-        object.put("toReach", target.text());
-        object.put("verdict", target.verdict(results).words());
-        target.value().apply(results).ifPresent(reached -> object.put("reached", reached));
         return object;
     }
 }

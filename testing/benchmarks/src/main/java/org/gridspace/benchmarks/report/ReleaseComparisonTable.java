@@ -7,7 +7,7 @@ import org.gridspace.benchmarks.peer.PeerName;
 
 /** Prints a table that compares the CPU time of two releases, with one line per operation. */
 public final class ReleaseComparisonTable {
-    /** The maximum allowed ratio of this release's CPU time to that of the other release. */
+    /** The highest ratio of this release's CPU time to that of the other release that {@code --check} accepts. */
     private static final double MAX_RATIO = 1.1;
 
     private ReleaseComparisonTable() {}
@@ -15,22 +15,19 @@ public final class ReleaseComparisonTable {
     /** Prints the table, and returns whether every median ratio is within the limit. */
     public static boolean print(PrintWriter out, BenchmarkResults results) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of(
-                "processor µs/op: median (range of the pairs)", "other release", "this one", "ratio", "to reach"));
-        boolean reached = true;
+        rows.add(List.of("processor µs/op: median (range of the pairs)", "other release", "this one", "ratio"));
+        boolean isWithinLimit = true;
         for (Metric metric : results.metrics()) {
             MedianAndRange ratio = results.cost(metric, PeerName.OTHER_RELEASE).orElseThrow();
-            boolean met = ratio.median() <= MAX_RATIO;
-            reached &= met;
+            isWithinLimit &= ratio.median() <= MAX_RATIO;
             rows.add(List.of(
                     metric.work(),
                     results.spread(metric, PeerName.OTHER_RELEASE).orElseThrow().text(),
                     results.spread(metric, PeerName.GRIDSPACE).orElseThrow().text(),
-                    ratio.text(),
-                    "≤ " + MAX_RATIO + ": " + (met ? "met" : "NOT met")));
+                    ratio.text()));
         }
         ReportTable.align(rows).forEach(out::println);
         out.flush();
-        return reached;
+        return isWithinLimit;
     }
 }

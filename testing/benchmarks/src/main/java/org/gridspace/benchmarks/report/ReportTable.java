@@ -3,28 +3,17 @@ package org.gridspace.benchmarks.report;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.gridspace.benchmarks.peer.PeerName;
 
 /**
- * Prints benchmark results as a table with one line per metric and one column per compared system. The table also shows
- * the ratios between the systems, and the performance targets.
+ * Prints benchmark results as a table with one line per metric and one column per compared system. A line below each
+ * metric shows the ratio between Gridspace and every other system.
  */
 public final class ReportTable {
     private static final String GAP = "  ";
     private static final String NO_VALUE = "–";
-
-    /** The layouts in which a table shows the ratios between Gridspace and other systems. */
-    public enum Ratios {
-        /** One column shows the ratio to Outrigger. */
-        TO_OUTRIGGER,
-        /** A line below each metric shows the ratio to every peer. */
-        TO_EVERY_PEER
-    }
 
     private ReportTable() {}
 
@@ -32,19 +21,14 @@ public final class ReportTable {
      * Prints {@code results} under the heading {@code title}, followed by notes on the test conditions and the reasons
      * for missing measurements.
      */
-    public static void print(
-            PrintWriter out, String title, BenchmarkResults results, List<PerformanceTarget> targets, Ratios ratios) {
+    public static void print(PrintWriter out, String title, BenchmarkResults results) {
         List<PeerName> peers =
                 Arrays.stream(PeerName.values()).filter(results::has).toList();
-        Set<Metric> metrics = new LinkedHashSet<>(results.metrics());
-        targets.forEach(target -> metrics.add(target.metric()));
         List<List<String>> rows = new ArrayList<>();
-        rows.add(headings(title, peers, ratios));
-        for (Metric metric : metrics) {
-            rows.add(row(results, metric, peers, targets, ratios));
-            if (ratios == Ratios.TO_EVERY_PEER) {
-                ratioRow(results, metric, peers).ifPresent(rows::add);
-            }
+        rows.add(headings(title, peers));
+        for (Metric metric : results.metrics()) {
+            rows.add(row(results, metric, peers));
+            ratioRow(results, metric, peers).ifPresent(rows::add);
         }
         align(rows).forEach(out::println);
         results.notes().forEach(out::println);
@@ -52,37 +36,19 @@ public final class ReportTable {
         out.flush();
     }
 
-    private static List<String> headings(String title, List<PeerName> peers, Ratios ratios) {
+    private static List<String> headings(String title, List<PeerName> peers) {
         List<String> headings = new ArrayList<>();
         headings.add(title);
         peers.forEach(peer -> headings.add(peer.text()));
-        if (ratios == Ratios.TO_OUTRIGGER) {
-            headings.add("ratio to outrigger");
-        }
-        headings.add("to reach");
         return headings;
     }
 
-    private static List<String> row(
-            BenchmarkResults results,
-            Metric metric,
-            List<PeerName> peers,
-            List<PerformanceTarget> targets,
-            Ratios ratios) {
+    private static List<String> row(BenchmarkResults results, Metric metric, List<PeerName> peers) {
         List<String> row = new ArrayList<>();
         row.add(metric.text());
         for (PeerName peer : peers) {
             row.add(results.spread(metric, peer).map(MedianAndRange::text).orElse(NO_VALUE));
         }
-        if (ratios == Ratios.TO_OUTRIGGER) {
-            row.add(results.ratio(metric, PeerName.OUTRIGGER)
-                    .map(MedianAndRange::text)
-                    .orElse(NO_VALUE));
-        }
-        row.add(targets.stream()
-                .filter(target -> target.metric().equals(metric))
-                .map(target -> target.line(results))
-                .collect(Collectors.joining("; ")));
         return row;
     }
 
@@ -99,7 +65,6 @@ public final class ReportTable {
             return Optional.empty();
         }
         row.add(0, "  speed-up of gridspace");
-        row.add("");
         return Optional.of(row);
     }
 

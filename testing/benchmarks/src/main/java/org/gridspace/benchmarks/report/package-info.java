@@ -1,6 +1,6 @@
 /**
- * Collects benchmark results, compares them with each other and with performance targets, and prints them. Types are
- * immutable unless documented otherwise. Imports {@code order} and the peer names from {@code peer}.
+ * Collects benchmark results, compares them with each other, and prints them. Types are immutable unless documented
+ * otherwise. Imports {@code order} and the peer names from {@code peer}.
  */
 @NullMarked
 package org.gridspace.benchmarks.report;

@@ -2,18 +2,14 @@ package org.gridspace.benchmarks.row;
 
 import java.util.List;
 import java.util.Map;
-import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /** Measures the batch operations of {@code JavaSpace05}. */
 final class BatchRow implements BenchmarkRow {
     private static final String WORK = "batches of 100, 1 thread";
     private static final long SIZE = 100;
-    private static final double MIN_SPEEDUP = 20;
 
     @Override
     public String name() {
@@ -34,13 +30,5 @@ final class BatchRow implements BenchmarkRow {
                 List.of(PeerName.GRIDSPACE, PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT, PeerName.REDIS),
                 peer -> runner.server(peer).client());
         runner.measureWarm(WORK, RowRunner.measurements(clients, client -> client.run(request)));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        var metric = new Metric(WORK, MeasuredQuantity.ENTRIES);
-        return List.of(
-                PerformanceTarget.times(metric, MIN_SPEEDUP, PeerName.OUTRIGGER),
-                PerformanceTarget.times(metric, 1, PeerName.REDIS));
     }
 }

@@ -1,8 +1,6 @@
 package org.gridspace.benchmarks.row;
 
 import java.io.IOException;
-import java.util.List;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /** A benchmark that can be selected by name in {@code gridspace bench}. */
 public interface BenchmarkRow {
@@ -14,7 +12,4 @@ public interface BenchmarkRow {
 
     /** Runs the benchmark. If a peer fails, the runner records the reason and the other peers continue. */
     void run(RowRunner runner) throws IOException, InterruptedException;
-
-    /** Returns the performance targets of this row. */
-    List<PerformanceTarget> targets(WorkloadScale scale);
 }

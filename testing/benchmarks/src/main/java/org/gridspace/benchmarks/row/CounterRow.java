@@ -11,8 +11,6 @@ import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.MeasurementFailedException;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RunningServer;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
  * Measures how fast one or four processes can increment a shared counter. Compares {@code synchronized n++} on a shared
@@ -50,15 +48,6 @@ final class CounterRow implements BenchmarkRow {
             group.warmUpOthers(runner.scale().millis());
         }
         runner.measureWarm(MANY_PROCESSES, RowRunner.measurements(teams, group -> group.count(group.clients, millis)));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(
-                PerformanceTarget.times(new Metric(ONE_PROCESS, MeasuredQuantity.OPERATIONS), 1, PeerName.REDIS),
-                PerformanceTarget.atMost(new Metric(ONE_PROCESS, MeasuredQuantity.REQUESTS), 1),
-                PerformanceTarget.atMost(new Metric(READS, MeasuredQuantity.REQUESTS), 0),
-                PerformanceTarget.times(new Metric(MANY_PROCESSES, MeasuredQuantity.OPERATIONS), 1, PeerName.REDIS));
     }
 
     /** The client processes of one peer. */

@@ -2,12 +2,9 @@ package org.gridspace.benchmarks.row;
 
 import java.util.List;
 import java.util.Map;
-import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 import org.gridspace.server.replication.Durability;
 
 /**
@@ -17,8 +14,6 @@ import org.gridspace.server.replication.Durability;
 final class DurableLatencyRow implements BenchmarkRow {
     private static final String WORK = "write + take, 1 thread, 3 replicas, fsync";
     private static final int REPLICAS = 3;
-    /** A write may take at most 1.5 times as long as with the Raft library alone. */
-    private static final double MIN_SPEED_RELATIVE_TO_RAFT = 1 / 1.5;
 
     @Override
     public String name() {
@@ -41,11 +36,5 @@ final class DurableLatencyRow implements BenchmarkRow {
                         ? runner.server(peer).client()
                         : runner.startDurableSpace(Durability.FSYNC, REPLICAS).client());
         runner.measureWarm(WORK, RowRunner.measurements(clients, client -> client.run(request)));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(PerformanceTarget.times(
-                new Metric(WORK, MeasuredQuantity.WRITE_P50), MIN_SPEED_RELATIVE_TO_RAFT, PeerName.RAFT));
     }
 }

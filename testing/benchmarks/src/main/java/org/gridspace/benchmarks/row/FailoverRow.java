@@ -8,14 +8,11 @@ import org.gridspace.benchmarks.peer.BenchmarkPeer;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.DurableSpaceCluster;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 import org.gridspace.server.replication.Durability;
 
 /** Measures how long a client waits when the leader of a space with three replicas is killed. */
 final class FailoverRow implements BenchmarkRow {
     private static final String WORK = "the leader of 3 replicas killed";
-    private static final double MAX_MILLIS = 1_000;
     private static final int REPLICAS = 3;
     /** The time for which the client keeps making calls after the leader is killed. */
     private static final long CALLS_MILLIS = 3_000;
@@ -47,10 +44,5 @@ final class FailoverRow implements BenchmarkRow {
                     runner.stopDurableSpaces();
                     return gap;
                 }));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(PerformanceTarget.atMost(new Metric(WORK, MeasuredQuantity.GAP), MAX_MILLIS));
     }
 }

@@ -3,14 +3,11 @@ package org.gridspace.benchmarks.row;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.MeasurementFailedException;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RunningServer;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
  * Compares a write to an empty space with a write to a space that is full of entries, blocked takes for other keys, and
@@ -18,7 +15,6 @@ import org.gridspace.benchmarks.report.PerformanceTarget;
  */
 final class FullSpaceWriteRow implements BenchmarkRow {
     private static final String EMPTY = "write to an empty space";
-    private static final double MAX_RATIO = 2;
 
     @Override
     public String name() {
@@ -75,16 +71,6 @@ final class FullSpaceWriteRow implements BenchmarkRow {
         WorkloadRequest request = new WorkloadRequest(
                 "write", Map.of("count", 0L, "millis", runner.scale().turnMillis()));
         return RowRunner.measurements(clients, client -> client.run(request));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        var empty = new Metric(EMPTY, MeasuredQuantity.P50);
-        return List.of(
-                PerformanceTarget.atMostOfOwn(
-                        new Metric(takers(scale), MeasuredQuantity.P50), MAX_RATIO, empty, "own to an empty space"),
-                PerformanceTarget.atMostOfOwn(
-                        new Metric(all(scale), MeasuredQuantity.P50), MAX_RATIO, empty, "own to an empty space"));
     }
 
     private static String takers(WorkloadScale scale) {

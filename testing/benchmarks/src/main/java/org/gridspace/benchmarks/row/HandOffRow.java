@@ -1,6 +1,5 @@
 package org.gridspace.benchmarks.row;
 
-import java.util.List;
 import java.util.Map;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
@@ -8,13 +7,10 @@ import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.MeasurementFailedException;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RunningServer;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /** Measures the latency of passing an entry between two client processes, one of which is always blocked in a take. */
 final class HandOffRow implements BenchmarkRow {
     private static final String WORK = "hand-off to a blocked take, 2 processes";
-    private static final double MIN_SPEEDUP = 5;
 
     @Override
     public String name() {
@@ -34,12 +30,6 @@ final class HandOffRow implements BenchmarkRow {
         });
         long roundTrips = runner.scale().roundTripsPerTurn();
         runner.measureWarm(WORK, RowRunner.measurements(pairs, pair -> pair.play(roundTrips)));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(
-                PerformanceTarget.times(new Metric(WORK, MeasuredQuantity.P50), MIN_SPEEDUP, PeerName.OUTRIGGER));
     }
 
     /** The two client processes. The latency is measured for the entries that the first one takes. */

@@ -1,21 +1,16 @@
 package org.gridspace.benchmarks.row;
 
-import java.util.List;
 import java.util.Map;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RunningServer;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
  * Measures the server's heap usage per entry, by comparing the heap after a garbage collection before and after the
  * space is filled.
  */
 final class HeapUsageRow implements BenchmarkRow {
-    private static final double MAX_BYTES = 350;
-
     @Override
     public String name() {
         return "heap";
@@ -43,12 +38,6 @@ final class HeapUsageRow implements BenchmarkRow {
             return each;
         });
         runner.measureOnce(work, RowRunner.measurements(bytes, each -> Map.of(MeasuredQuantity.HEAP, each)));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(
-                PerformanceTarget.atMost(new Metric(work(scale.maxEntryCount()), MeasuredQuantity.HEAP), MAX_BYTES));
     }
 
     private static String work(long count) {

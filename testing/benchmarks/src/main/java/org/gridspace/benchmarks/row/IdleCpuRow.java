@@ -10,16 +10,12 @@ import org.gridspace.benchmarks.peer.DurableSpaceCluster;
 import org.gridspace.benchmarks.peer.IdleLogCluster;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.process.CpuTimeSample;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 import org.gridspace.server.replication.Durability;
 
 /** Measures the CPU usage of a host that leads idle spaces with three replicas each. */
 final class IdleCpuRow implements BenchmarkRow {
     private static final String ONE = "idle leader of 3 replicas";
     private static final String FURTHER = "each further idle space of 3 replicas";
-    private static final double MAX_PERCENT_FIRST_SPACE = 2;
-    private static final double MAX_PERCENT_PER_ADDITIONAL_SPACE = 0.3;
     private static final int REPLICAS = 3;
     private static final int MANY = 10;
     private static final double PERCENT = 100;
@@ -77,12 +73,5 @@ final class IdleCpuRow implements BenchmarkRow {
         TimeUnit.MILLISECONDS.sleep(MEASURE_FACTOR * scale.millis());
         double millis = (System.nanoTime() - start) / (double) TimeUnit.MILLISECONDS.toNanos(1);
         return PERCENT * source.now().millisSince(before) / millis;
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(
-                PerformanceTarget.atMost(new Metric(ONE, MeasuredQuantity.CORE), MAX_PERCENT_FIRST_SPACE),
-                PerformanceTarget.atMost(new Metric(FURTHER, MeasuredQuantity.CORE), MAX_PERCENT_PER_ADDITIONAL_SPACE));
     }
 }

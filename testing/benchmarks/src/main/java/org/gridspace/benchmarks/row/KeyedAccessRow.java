@@ -4,17 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /** Measures reads and takes by key in spaces of increasing size. Each size uses a separate space. */
 final class KeyedAccessRow implements BenchmarkRow {
-    private static final double MAX_RATIO = 1.3;
-
     @Override
     public String name() {
         return "keyed";
@@ -56,19 +51,6 @@ final class KeyedAccessRow implements BenchmarkRow {
         WorkloadRequest request = new WorkloadRequest(
                 call, Map.of("count", entryCount, "millis", runner.scale().turnMillis()));
         return RowRunner.measurements(clients, client -> client.run(request));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        if (scale.entryCounts().size() == 1) {
-            return List.of();
-        }
-        long few = scale.entryCounts().get(0);
-        return List.of(PerformanceTarget.atMostOfOwn(
-                new Metric(work("take", scale.maxEntryCount()), MeasuredQuantity.P50),
-                MAX_RATIO,
-                new Metric(work("take", few), MeasuredQuantity.P50),
-                "own among " + CountFormatter.text(few)));
     }
 
     private static String work(String call, long entryCount) {

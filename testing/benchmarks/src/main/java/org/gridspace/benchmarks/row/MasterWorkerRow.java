@@ -10,8 +10,6 @@ import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.MeasurementFailedException;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RunningServer;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
  * Measures task throughput with a master process and 1, 2 or 4 worker processes. Every compared system runs the same
@@ -21,10 +19,7 @@ import org.gridspace.benchmarks.report.PerformanceTarget;
 final class MasterWorkerRow implements BenchmarkRow {
     private static final int[] WORKERS = {1, 2, 4};
     private static final int MAX_WORKERS = 4;
-    private static final int HALF_THE_WORKERS = 2;
     private static final long WAIT_MICROS = 5_000;
-    private static final double MIN_SPEEDUP = 20;
-    private static final double MIN_SCALING_RATIO = 0.9;
 
     @Override
     public String name() {
@@ -52,32 +47,6 @@ final class MasterWorkerRow implements BenchmarkRow {
                         RowRunner.measurements(teams, processes -> processes.work(program, tasks, workers)));
             }
         }
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(
-                PerformanceTarget.times(metric(Program.PLAIN, MAX_WORKERS), MIN_SPEEDUP, PeerName.OUTRIGGER),
-                notFalling(Program.PLAIN),
-                PerformanceTarget.times(metric(Program.ASYNCHRONOUS, MAX_WORKERS), MIN_SPEEDUP, PeerName.OUTRIGGER),
-                notFalling(Program.ASYNCHRONOUS),
-                rising(HALF_THE_WORKERS, 1),
-                rising(MAX_WORKERS, HALF_THE_WORKERS));
-    }
-
-    private static PerformanceTarget notFalling(Program program) {
-        return PerformanceTarget.atLeastOfOwn(
-                metric(program, MAX_WORKERS), MIN_SCALING_RATIO, metric(program, 1), "own with 1 worker");
-    }
-
-    private static PerformanceTarget rising(int workers, int fewer) {
-        String base = "own with " + fewer + (fewer == 1 ? " worker" : " workers");
-        return PerformanceTarget.atLeastOfOwn(
-                metric(Program.WAITING, workers), 1, metric(Program.WAITING, fewer), base);
-    }
-
-    private static Metric metric(Program program, int workers) {
-        return new Metric(work(program, workers), MeasuredQuantity.TASKS);
     }
 
     private static String work(Program program, int workers) {

@@ -2,12 +2,9 @@ package org.gridspace.benchmarks.row;
 
 import java.util.List;
 import java.util.Map;
-import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
  * Measures the throughput of one thread that does not wait for replies. Outrigger has no asynchronous API and is not
@@ -17,7 +14,6 @@ final class PipelinedRow implements BenchmarkRow {
     private static final String WORK = "asynchronous write + take, 1 client";
     private static final long RUN = 100;
     private static final long WINDOW = 1_000;
-    private static final double MIN_OPERATIONS_PER_SECOND = 300_000;
 
     @Override
     public String name() {
@@ -38,13 +34,5 @@ final class PipelinedRow implements BenchmarkRow {
                 List.of(PeerName.GRIDSPACE, PeerName.REDIS),
                 peer -> runner.server(peer).client());
         runner.measureWarm(WORK, RowRunner.measurements(clients, client -> client.run(request)));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        var metric = new Metric(WORK, MeasuredQuantity.OPERATIONS);
-        return List.of(
-                PerformanceTarget.atLeast(metric, MIN_OPERATIONS_PER_SECOND),
-                PerformanceTarget.times(metric, 1, PeerName.REDIS));
     }
 }

@@ -12,8 +12,6 @@ import org.gridspace.benchmarks.peer.DurableSpaceCluster;
 import org.gridspace.benchmarks.peer.MeasurementFailedException;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.process.CpuTimeSample;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 import org.gridspace.server.replication.Durability;
 
 /**
@@ -26,9 +24,6 @@ final class ReplicatedRow implements BenchmarkRow {
     private static final long WINDOW = 4_000;
     /** The warm-up is long because four JVMs compile the same code at once and share the cores. */
     private static final int WARM_UP_TURNS = 60;
-
-    private static final double MIN_RATE_ASYNC = 50_000;
-    private static final double MIN_RATE_FSYNC = 20_000;
 
     @Override
     public String name() {
@@ -69,15 +64,6 @@ final class ReplicatedRow implements BenchmarkRow {
             double micros = space.totalCpuTime().millisSince(before) * TimeUnit.MILLISECONDS.toMicros(1);
             return Map.of(MeasuredQuantity.OPERATIONS, perSecond, MeasuredQuantity.PROCESSOR_EACH, micros / calls);
         }
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(
-                PerformanceTarget.atLeast(
-                        new Metric(work(Durability.ASYNC), MeasuredQuantity.OPERATIONS), MIN_RATE_ASYNC),
-                PerformanceTarget.atLeast(
-                        new Metric(work(Durability.FSYNC), MeasuredQuantity.OPERATIONS), MIN_RATE_FSYNC));
     }
 
     private static String work(Durability durability) {

@@ -8,8 +8,6 @@ import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.DurableSpaceCluster;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 import org.gridspace.server.replication.Durability;
 
 /**
@@ -17,7 +15,6 @@ import org.gridspace.server.replication.Durability;
  * start of the new process.
  */
 final class RestartRow implements BenchmarkRow {
-    private static final double MAX_MILLIS = 3_000;
     private static final double NANOS_PER_MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
     @Override
@@ -55,13 +52,6 @@ final class RestartRow implements BenchmarkRow {
             client.close();
             return Map.of(MeasuredQuantity.READY, ready, MeasuredQuantity.ANSWERED, answered);
         }));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(
-                PerformanceTarget.atMost(new Metric(work(scale), MeasuredQuantity.READY), MAX_MILLIS),
-                PerformanceTarget.atMost(new Metric(work(scale), MeasuredQuantity.ANSWERED), MAX_MILLIS));
     }
 
     private static String work(WorkloadScale scale) {

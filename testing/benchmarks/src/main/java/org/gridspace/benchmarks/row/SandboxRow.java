@@ -3,13 +3,10 @@ package org.gridspace.benchmarks.row;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RunningServer;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.worker.sandbox.Sandbox;
@@ -21,11 +18,6 @@ import org.gridspace.worker.sandbox.Sandbox;
 final class SandboxRow implements BenchmarkRow {
     private static final String START = "sandbox, a fresh child";
     private static final String COMPUTING = "sandbox, a task that computes";
-    private static final double MAX_READY_MILLIS = 200;
-    private static final double MAX_MICROS = 100;
-    private static final double MIN_TASKS_PER_SECOND = 20_000;
-    /** A task may use at most 3% more CPU time than in a plain JVM. */
-    private static final double MIN_SPEED_RELATIVE_TO_PLAIN_JVM = 1 / 1.03;
 
     private static final int CRUNCH_SIZE = 10;
     private static final long MILLIS_PER_TASK = 40;
@@ -80,18 +72,6 @@ final class SandboxRow implements BenchmarkRow {
         return request(peer == PeerName.JVM ? "crunch" : "sandboxCrunch", level)
                 .with("size", CRUNCH_SIZE)
                 .with("times", TASKS_PER_TURN);
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(
-                PerformanceTarget.atMost(new Metric(START, MeasuredQuantity.READY), MAX_READY_MILLIS),
-                PerformanceTarget.atMost(new Metric(trivial(1), MeasuredQuantity.P50), MAX_MICROS),
-                PerformanceTarget.atLeast(new Metric(trivial(2), MeasuredQuantity.TASKS), MIN_TASKS_PER_SECOND),
-                PerformanceTarget.times(
-                        new Metric(COMPUTING, MeasuredQuantity.PROCESSOR),
-                        MIN_SPEED_RELATIVE_TO_PLAIN_JVM,
-                        PeerName.JVM));
     }
 
     private static String trivial(int children) {

@@ -10,16 +10,12 @@ import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.MeasurementFailedException;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RunningServer;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
  * Measures garbage collection of shared objects by repeatedly replacing the nodes of a shared list. Reports the growth
  * of the server's heap and the longest wait of another client.
  */
 final class SharedObjectGarbageRow implements BenchmarkRow {
-    private static final double MAX_GROWTH_MB = 100;
-    private static final double MAX_WAIT_MILLIS = 50;
     /** The pause between the other client's calls. Without it, that client would occupy a whole core. */
     private static final long PAUSE_MILLIS = 3;
 
@@ -79,13 +75,6 @@ final class SharedObjectGarbageRow implements BenchmarkRow {
         }
         double made = PARTS * times * links * (double) TimeUnit.SECONDS.toNanos(1) / nanos;
         return Map.of(MeasuredQuantity.OBJECTS, made, MeasuredQuantity.GROWTH, growth / MB, MeasuredQuantity.GAP, gap);
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(
-                PerformanceTarget.atMost(new Metric(work(scale), MeasuredQuantity.GROWTH), MAX_GROWTH_MB),
-                PerformanceTarget.atMost(new Metric(work(scale), MeasuredQuantity.GAP), MAX_WAIT_MILLIS));
     }
 
     private static long links(WorkloadScale scale) {

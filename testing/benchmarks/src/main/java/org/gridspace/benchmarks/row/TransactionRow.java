@@ -1,13 +1,9 @@
 package org.gridspace.benchmarks.row;
 
-import java.util.List;
 import java.util.Map;
-import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
  * Measures transactions that take an entry, write it back and commit. The transaction manager comes from the lookup
@@ -15,9 +11,6 @@ import org.gridspace.benchmarks.report.PerformanceTarget;
  */
 final class TransactionRow implements BenchmarkRow {
     private static final int[] THREADS = {1, 16};
-    private static final int MANY = 16;
-    private static final double MIN_SPEEDUP_ONE_THREAD = 10;
-    private static final double MIN_SPEEDUP_MANY_THREADS = 20;
 
     @Override
     public String name() {
@@ -39,17 +32,6 @@ final class TransactionRow implements BenchmarkRow {
                     Map.of("threads", (long) threads, "millis", runner.scale().turnMillis()));
             runner.measureWarm(work(threads), RowRunner.measurements(clients, client -> client.run(request)));
         }
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of(
-                PerformanceTarget.times(
-                        new Metric(work(1), MeasuredQuantity.TRANSACTIONS), MIN_SPEEDUP_ONE_THREAD, PeerName.OUTRIGGER),
-                PerformanceTarget.times(
-                        new Metric(work(MANY), MeasuredQuantity.TRANSACTIONS),
-                        MIN_SPEEDUP_MANY_THREADS,
-                        PeerName.OUTRIGGER));
     }
 
     private static String work(int threads) {

@@ -2,20 +2,15 @@ package org.gridspace.benchmarks.row;
 
 import java.util.List;
 import java.util.Map;
-import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.Metric;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
  * Measures whether a take by two fields is as fast as a take by key, when each field value is very common but their
  * combination is rare.
  */
 final class TwoFieldLookupRow implements BenchmarkRow {
-    private static final double MAX_RATIO = 1.3;
-
     @Override
     public String name() {
         return "composite";
@@ -52,16 +47,6 @@ final class TwoFieldLookupRow implements BenchmarkRow {
                         "millis",
                         runner.scale().turnMillis()));
         return RowRunner.measurements(clients, client -> client.run(request));
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        long count = scale.maxEntryCount();
-        return List.of(PerformanceTarget.atMostOfOwn(
-                new Metric(work("job and state", count), MeasuredQuantity.P50),
-                MAX_RATIO,
-                new Metric(work("key", count), MeasuredQuantity.P50),
-                "own by key"));
     }
 
     private static String work(String by, long count) {

@@ -5,7 +5,6 @@ import java.util.Map;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 
 /**
  * Measures how many threads per second a process can wake when it does nothing else. The rate is a baseline for
@@ -33,11 +32,6 @@ final class WakeUpRow implements BenchmarkRow {
                     .with("millis", runner.scale().turnMillis());
             runner.measureWarm(work(threads), RowRunner.measurements(clients, client -> client.run(request)));
         }
-    }
-
-    @Override
-    public List<PerformanceTarget> targets(WorkloadScale scale) {
-        return List.of();
     }
 
     private static String work(int threads) {

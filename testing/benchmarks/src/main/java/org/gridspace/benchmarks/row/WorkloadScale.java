@@ -38,7 +38,7 @@ public record WorkloadScale(
         entryCounts = List.copyOf(entryCounts);
     }
 
-    /** Returns the full scale, for which the performance targets are defined. */
+    /** Returns the full scale, at which the results are representative. */
     public static WorkloadScale full(int rounds, long maxEntries) {
         return new WorkloadScale(
                 rounds,

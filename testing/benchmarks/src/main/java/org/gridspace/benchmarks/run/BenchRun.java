@@ -20,7 +20,6 @@ import org.gridspace.benchmarks.peer.TcpEchoPeer;
 import org.gridspace.benchmarks.peer.TlsPeer;
 import org.gridspace.benchmarks.report.BenchmarkResults;
 import org.gridspace.benchmarks.report.JsonReportWriter;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 import org.gridspace.benchmarks.report.ReportTable;
 import org.gridspace.benchmarks.row.BenchmarkRow;
 import org.gridspace.benchmarks.row.BenchmarkRows;
@@ -33,6 +32,9 @@ import org.gridspace.benchmarks.scale.ScaleRow;
  * clients. The task benchmarks run last and share one table. Confined to one thread.
  */
 public final class BenchRun {
+    private static final List<PeerName> OWN_SYSTEMS =
+            List.of(PeerName.GRIDSPACE, PeerName.TLS, PeerName.LOCAL, PeerName.WATCHED);
+
     private final BenchOptions options;
     private final PrintWriter out;
     private final Consumer<String> progress;
@@ -47,66 +49,42 @@ public final class BenchRun {
     /**
      * Runs the rows, and prints the table of each row when it finishes.
      *
-     * @return true if all performance targets were measured and met
+     * @return false if a measurement of Gridspace has failed in any round
      * @throws IOException if the JSON file cannot be written
      */
     public boolean run() throws IOException, InterruptedException {
         var results = new BenchmarkResults();
-        List<PerformanceTarget> targets = new ArrayList<>();
         List<BenchmarkRow> rows = BenchmarkRows.all().stream()
                 .filter(row -> options.rows().isEmpty() || options.rows().contains(row.name()))
                 .toList();
         List<BenchmarkPeer> peers = rows.isEmpty() ? List.of() : peers();
         for (BenchmarkRow row : rows) {
-            results.addAll(measure(row, peers));
-            targets.addAll(row.targets(options.scale()));
-            save(results, targets);
+            report(row.name(), measure(row, peers), results);
         }
-        boolean isComplete = true;
         List<ScaleRow> scaleRows = ScaleRow.selectedBy(options.rows());
         if (!scaleRows.isEmpty()) {
-            List<PerformanceTarget> scaleTargets = scaleRows.stream()
-                    .flatMap(row -> row.targets(options.nodes()).stream())
-                    .toList();
             BenchmarkResults measured = new ScaleBenchmark(options.nodes(), progress)
                     .run(scaleRows, options.scale().rounds());
-            print(ScaleRow.ALL, measured, scaleTargets, ReportTable.Ratios.TO_EVERY_PEER);
-            results.addAll(measured);
-            targets.addAll(scaleTargets);
-            save(results, targets);
-            isComplete = !measured.hasFailed(PeerName.GRIDSPACE);
+            report(ScaleRow.ALL, measured, results);
         }
         List<TaskRow> taskRows = TaskRow.selectedBy(options.rows());
         if (!taskRows.isEmpty()) {
-            List<PerformanceTarget> taskTargets =
-                    taskRows.stream().flatMap(row -> row.targets().stream()).toList();
             BenchmarkResults measured = new TaskBenchmark(options.tasks(), progress)
                     .run(taskRows, options.without(), options.scale().rounds());
-            print(TaskRow.ALL, measured, taskTargets, ReportTable.Ratios.TO_EVERY_PEER);
-            results.addAll(measured);
-            targets.addAll(taskTargets);
-            save(results, targets);
-            if (measured.hasFailed(PeerName.GRIDSPACE)
-                    || measured.hasFailed(PeerName.LOCAL)
-                    || measured.hasFailed(PeerName.WATCHED)) {
-                return false; // even if other rounds have met the targets
-            }
+            report(TaskRow.ALL, measured, results);
         }
-        return isComplete
-                && targets.stream().allMatch(target -> target.verdict(results) == PerformanceTarget.Verdict.MET);
+        return OWN_SYSTEMS.stream().noneMatch(results::hasFailed);
     }
 
-    private void save(BenchmarkResults results, List<PerformanceTarget> targets) throws IOException {
-        if (options.json() != null) {
-            JsonReportWriter.write(options.json(), results, targets);
-        }
-    }
-
-    private void print(
-            String name, BenchmarkResults results, List<PerformanceTarget> targets, ReportTable.Ratios ratios) {
-        ReportTable.print(out, name + ": median (range of the rounds)", results, targets, ratios);
+    /** Prints the table of {@code measured}, adds its values to {@code all}, and updates the JSON file. */
+    private void report(String name, BenchmarkResults measured, BenchmarkResults all) throws IOException {
+        ReportTable.print(out, name + ": median (range of the rounds)", measured);
         out.println();
         out.flush();
+        all.addAll(measured);
+        if (options.json() != null) {
+            JsonReportWriter.write(options.json(), all);
+        }
     }
 
     private BenchmarkResults measure(BenchmarkRow row, List<BenchmarkPeer> peers)
@@ -115,7 +93,6 @@ public final class BenchRun {
         try (var runner = new RowRunner(peers, options.scale(), results, progress)) {
             row.run(runner);
         }
-        print(row.name(), results, row.targets(options.scale()), ReportTable.Ratios.TO_OUTRIGGER);
         return results;
     }
 

@@ -41,9 +41,4 @@ public record ScaleOptions(List<Integer> sizes, OptionalInt largeJobTasks, boole
         long slots = (long) SimulatedGrid.SLOTS * sizes.get(sizes.size() - 1);
         return Math.max(MIN_TASK_MILLIS, Math.min(MAX_TASK_MILLIS, 1_000 * slots / TASKS_PER_SECOND));
     }
-
-    /** Returns whether the large job has a task for every slot of the given number of nodes. */
-    boolean fillsSlots(int nodes) {
-        return largeJobTasks.orElse(Integer.MAX_VALUE) >= SimulatedGrid.SLOTS * nodes;
-    }
 }

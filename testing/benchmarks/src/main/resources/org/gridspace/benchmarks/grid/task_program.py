@@ -20,6 +20,7 @@ BURST_SECONDS = 10
 ROUND_TRIP_SECONDS = 5
 WARM_UP_SHARE = 20
 EXIT_SECONDS = 4
+REQUESTED_EXIT_SECONDS = 180
 
 requests = queue.Queue()
 
@@ -150,9 +151,9 @@ def best_burst(grid, count):
     return [max(rates)]
 
 
-def round_trips(grid, count):
+def round_trips(grid, count, max_seconds):
     start, micros = start_part(), []
-    while len(micros) < count and seconds_since(start) < ROUND_TRIP_SECONDS:
+    while len(micros) < count and seconds_since(start) < max_seconds:
         n, before = len(micros), time.monotonic()
         check(grid.call(square, n) == n * n)
         micros.append(1e6 * seconds_since(before))
@@ -220,7 +221,8 @@ WORKLOADS = {
     "warm-up": lambda grid, count: burst(grid, min(count, 200)),  # there is no JIT compiler to wait for
     "first-tasks": burst,
     "trivial": best_burst,
-    "round-trip": round_trips,
+    "round-trip": lambda grid, count: round_trips(grid, count, ROUND_TRIP_SECONDS),
+    "first-trips": lambda grid, count: round_trips(grid, count, float("inf")),
     "1ms": lambda grid, count: compute(grid, count, 1),
     "10ms": lambda grid, count: compute(grid, count, 10),
     "captured": lambda grid, count: large_input(grid, count, False),
@@ -232,11 +234,15 @@ WORKLOADS = {
 
 def read_requests():
     """Queues the lines of standard input. After the last one, the process exits even in the middle of a workload."""
+    seconds = EXIT_SECONDS
     with open(os.dup(0)) as lines:  # a thread that blocks in sys.stdin would make the interpreter's exit fail
         for line in lines:
+            if line.strip() == "exit":  # this exit is measured, so it must not be cut short
+                seconds = REQUESTED_EXIT_SECONDS
+                break
             requests.put(line)
     requests.put(None)
-    time.sleep(EXIT_SECONDS)
+    time.sleep(seconds)
     os._exit(0)
 
 

@@ -4,20 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.report.BenchmarkResults;
-import org.gridspace.benchmarks.report.PerformanceTarget;
 import org.gridspace.benchmarks.row.BenchmarkRow;
 import org.gridspace.benchmarks.row.BenchmarkRows;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TaskBenchmarkTest {
-    private final BenchmarkResults results = new BenchmarkResults();
-
     @Test
     void run_withoutTheOtherSystemsInstalled_reportsEachAsMissing(@TempDir Path folder) throws InterruptedException {
         var options = new TaskOptions(100, folder.resolve("no-python").toString(), coordinates -> {
@@ -55,24 +50,15 @@ class TaskBenchmarkTest {
     }
 
     @Test
+    void isWarm_ofRowsThatMeasureANewProgram_isFalse() {
+        assertThat(TaskRow.selectedBy(List.of("start", "exit", "new-program", "first-tasks", "first-trips")))
+                .hasSize(5)
+                .allMatch(TaskRow::isCold)
+                .noneMatch(TaskRow::isWarm);
+    }
+
+    @Test
     void steadiness_withASlowFirstPart_comparesTheOtherPartsWithTheirMedian() {
         assertThat(ContestantRun.steadiness(List.of(1.0, 200.0, 120.0, 210.0))).isEqualTo(60);
-    }
-
-    @Test
-    void targets_ofFirstTasks_compareWithTheBestPeerOnceAllAreMeasured() {
-        PerformanceTarget target = TaskRow.FIRST_TASKS.targets().get(0);
-        Map.of(PeerName.GRIDSPACE, 5_000.0, PeerName.HAZELCAST, 1_000.0, PeerName.IGNITE, 2_000.0, PeerName.DASK, 500.0)
-                .forEach((peer, rate) -> results.add("first-tasks", peer, Map.of(MeasuredQuantity.TASKS, rate)));
-        assertThat(target.verdict(results)).isEqualTo(PerformanceTarget.Verdict.NOT_MEASURED);
-        results.add("first-tasks", PeerName.RAY, Map.of(MeasuredQuantity.TASKS, 1_000.0));
-        assertThat(target.line(results)).endsWith("NOT met (2.5)");
-    }
-
-    @Test
-    void targets_ofStart_allowALimitedMultipleOfDasksTime() {
-        results.add("start", PeerName.GRIDSPACE, Map.of(MeasuredQuantity.SECONDS, 2.4));
-        results.add("start", PeerName.DASK, Map.of(MeasuredQuantity.SECONDS, 2.0));
-        assertThat(TaskRow.START.targets().get(0).line(results)).isEqualTo("≤ 1.3 × dask: met (1.2)");
     }
 }

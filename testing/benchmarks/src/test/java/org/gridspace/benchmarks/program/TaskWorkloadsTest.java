@@ -54,6 +54,13 @@ class TaskWorkloadsTest {
         }
 
         @Override
+        public long[][] kMeans(long[][] points, int rounds) {
+            long[][] centers = KMeans.sequentially(points, rounds);
+            centers[0][0]++;
+            return centers;
+        }
+
+        @Override
         public void streamSquares(int count, LongConsumer results) {
             LongStream.range(0, count).map(n -> n % (count - 1)).forEach(n -> results.accept(n * n));
         }
@@ -100,6 +107,12 @@ class TaskWorkloadsTest {
         }
 
         @Override
+        public long[][] kMeans(long[][] points, int rounds) {
+            done += (long) rounds * points.length;
+            return KMeans.sequentially(points, rounds);
+        }
+
+        @Override
         public void streamSquares(int count, LongConsumer results) {
             done += count;
             LongStream.range(0, count).forEach(n -> results.accept(n * n));
@@ -115,6 +128,8 @@ class TaskWorkloadsTest {
         "first-tasks, 20",
         "trivial, 20",
         "round-trip, 20",
+        "first-trips, 20",
+        "k-means, 200000",
         "1ms, 20",
         "straggler, 84",
         "map, 20",
@@ -137,6 +152,8 @@ class TaskWorkloadsTest {
                 "first-tasks",
                 "trivial",
                 "round-trip",
+                "first-trips",
+                "k-means",
                 "1ms",
                 "10ms",
                 "straggler",

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.benchmarks.report.PerformanceTarget.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,27 +52,6 @@ class BenchmarkResultsTest {
     }
 
     @Test
-    void verdict_ofEachKindOfTarget_comparesTheMedian() {
-        rounds("work", MeasuredQuantity.OPERATIONS, PeerName.GRIDSPACE, 100, 300, 80);
-        rounds("work", MeasuredQuantity.OPERATIONS, PeerName.OUTRIGGER, 10, 100, 40);
-        rounds("base", MeasuredQuantity.OPERATIONS, PeerName.GRIDSPACE, 50, 100, 40);
-        var base = new Metric("base", MeasuredQuantity.OPERATIONS);
-        assertThat(verdict(PerformanceTarget.times(RATE, 3, PeerName.OUTRIGGER)))
-                .isEqualTo(Verdict.MET);
-        assertThat(verdict(PerformanceTarget.times(RATE, 3.1, PeerName.OUTRIGGER)))
-                .isEqualTo(Verdict.NOT_MET);
-        assertThat(verdict(PerformanceTarget.times(RATE, 1, PeerName.REDIS))).isEqualTo(Verdict.NOT_MEASURED);
-        assertThat(verdict(PerformanceTarget.atLeast(RATE, 100))).isEqualTo(Verdict.MET);
-        assertThat(verdict(PerformanceTarget.atLeast(RATE, 101))).isEqualTo(Verdict.NOT_MET);
-        assertThat(verdict(PerformanceTarget.atMost(RATE, 100))).isEqualTo(Verdict.MET);
-        assertThat(verdict(PerformanceTarget.atMost(RATE, 99))).isEqualTo(Verdict.NOT_MET);
-        assertThat(verdict(PerformanceTarget.atLeastOfOwn(RATE, 2, base, "base")))
-                .isEqualTo(Verdict.MET);
-        assertThat(verdict(PerformanceTarget.atMostOfOwn(RATE, 1.9, base, "base")))
-                .isEqualTo(Verdict.NOT_MET);
-    }
-
-    @Test
     void addAll_ofAnother_hasTheValuesAndReasonsOfBoth() {
         rounds("work", MeasuredQuantity.P50, PeerName.GRIDSPACE, 20);
         var other = new BenchmarkResults();
@@ -112,10 +90,6 @@ class BenchmarkResultsTest {
         List<Double> list =
                 List.of(values.split(";")).stream().map(Double::valueOf).toList();
         assertThat(MedianAndRange.of(list)).isEqualTo(new MedianAndRange(low, median, high));
-    }
-
-    private Verdict verdict(PerformanceTarget target) {
-        return target.verdict(results);
     }
 
     private void rounds(String work, MeasuredQuantity figure, PeerName peer, double... values) {

@@ -27,14 +27,14 @@ class ReleaseComparisonTableTest {
     }
 
     @Test
-    void print_medianWithinATenth_isMetWhateverASinglePairSays() {
+    void print_medianWithinATenth_passesWhateverASinglePairSays() {
         assertThat(print(List.of(9.0, 10.5, 20.0))).isTrue();
-        assertThat(text.toString()).containsPattern("take +10 +10.5 \\(9–20\\) +1.05 \\(0.9–2\\) +≤ 1.1: met");
+        assertThat(text.toString()).containsPattern("take +10 +10.5 \\(9–20\\) +1.05 \\(0.9–2\\)\\R");
     }
 
     @Test
-    void print_medianAboveATenth_isNotMet() {
+    void print_medianAboveATenth_fails() {
         assertThat(print(List.of(9.0, 11.5, 12.0))).isFalse();
-        assertThat(text.toString()).contains("≤ 1.1: NOT met");
+        assertThat(text.toString()).contains("1.15 (0.9–1.2)");
     }
 }

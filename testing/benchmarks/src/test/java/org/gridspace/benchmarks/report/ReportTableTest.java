@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.peer.PeerName;
@@ -18,9 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ReportTableTest {
     private final BenchmarkResults results = new BenchmarkResults();
-    private final List<PerformanceTarget> targets = List.of(
-            PerformanceTarget.times(new Metric("write", MeasuredQuantity.OPERATIONS), 4, PeerName.OUTRIGGER),
-            PerformanceTarget.times(new Metric("batch", MeasuredQuantity.ENTRIES), 20, PeerName.OUTRIGGER));
 
     @BeforeEach
     void measure() {
@@ -38,23 +34,19 @@ class ReportTableTest {
     @Test
     void print_always_hasColumnsOfThoseThatWereMeasured() {
         var text = new StringWriter();
-        ReportTable.print(
-                new PrintWriter(text),
-                "median (range over the rounds)",
-                results,
-                targets,
-                ReportTable.Ratios.TO_OUTRIGGER);
+        ReportTable.print(new PrintWriter(text), "median (range over the rounds)", results);
         assertThat(text.toString().lines())
                 .containsExactly(
-                        "median (range over the rounds)  gridspace         outrigger  ratio to outrigger  to reach",
-                        "write, op/s                     21 k (20 k–22 k)  4000       5.25 (5–5.5)        ≥ 4 × outrigger: met (5.25)",
-                        "write, p50 µs                   45 (40–50)        200        4.5 (4–5)",
-                        "batch, entries/s                –                 –          –                   ≥ 20 × outrigger: not measured",
+                        "median (range over the rounds)  gridspace         outrigger",
+                        "write, op/s                     21 k (20 k–22 k)  4000",
+                        "  speed-up of gridspace                           5.25 ×",
+                        "write, p50 µs                   45 (40–50)        200",
+                        "  speed-up of gridspace                           4.5 ×",
                         "batch, gridspace: not available: there are none");
     }
 
     @Test
-    void print_withRatiosToEveryPeer_showsTheFactorByWhichGridspaceIsBetter() {
+    void print_withSeveralPeers_showsTheFactorByWhichGridspaceIsBetter() {
         var tasks = new BenchmarkResults();
         Map.of(PeerName.GRIDSPACE, 9_000.0, PeerName.THREADS, 90_000.0, PeerName.RAY, 1_000.0)
                 .forEach((peer, rate) -> tasks.add("trivial", peer, Map.of(MeasuredQuantity.TASKS, rate)));
@@ -62,13 +54,12 @@ class ReportTableTest {
                 .forEach((peer, seconds) -> tasks.add("chain", peer, Map.of(MeasuredQuantity.SECONDS, seconds)));
         tasks.add("delay", PeerName.GRIDSPACE, Map.of(MeasuredQuantity.BUSY, 90.0));
         tasks.addNote("dask is missing");
-        var target = PerformanceTarget.times(new Metric("trivial", MeasuredQuantity.TASKS), 3, PeerName.RAY);
         var text = new StringWriter();
-        ReportTable.print(new PrintWriter(text), "grid", tasks, List.of(target), ReportTable.Ratios.TO_EVERY_PEER);
+        ReportTable.print(new PrintWriter(text), "grid", tasks);
         assertThat(text.toString().lines())
                 .containsExactly(
-                        "grid                     gridspace  threads  ray    to reach",
-                        "trivial, task/s          9000       90 k     1000   ≥ 3 × ray: met (9)",
+                        "grid                     gridspace  threads  ray",
+                        "trivial, task/s          9000       90 k     1000",
                         "  speed-up of gridspace             0.1 ×    9 ×",
                         "chain, s                 2          –        3",
                         "  speed-up of gridspace                      1.5 ×",
@@ -77,16 +68,16 @@ class ReportTableTest {
     }
 
     @Test
-    void json_always_hasEveryRoundAndVerdict(@TempDir Path folder) throws IOException {
+    void json_always_hasEveryRoundAndTheFieldsOfEarlierReleases(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("bench.json");
-        JsonReportWriter.write(file, results, targets);
+        JsonReportWriter.write(file, results);
         JsonNode all = new ObjectMapper().readTree(file.toFile());
         JsonNode first = all.get("metrics").get(0);
         assertThat(first.get("rounds").get("gridspace").get(1).asDouble()).isEqualTo(22_000);
         assertThat(first.get("ratioToOutrigger").get("median").asDouble()).isEqualTo(5.25);
         assertThat(first.get("ratios").get("outrigger").get("median").asDouble())
                 .isEqualTo(5.25);
-        assertThat(all.get("targets").findValuesAsText("verdict")).containsExactly("met", "not measured");
+        assertThat(all.get("targets").toString()).isEqualTo("[]");
         assertThat(all.get("notAvailable").get(0).asText())
                 .isEqualTo("batch, gridspace: not available: there are none");
     }

@@ -31,9 +31,9 @@ class BenchRunIT {
         assertThat(table.lines().filter(line -> line.startsWith("write + take, 16 threads, op/s")))
                 .singleElement()
                 .asString()
-                .containsPattern("op/s +[0-9.]+ ?[k]? \\(.* [0-9.]+ ?[k]? \\(.*≥ 20 × outrigger: (NOT )?met");
-        assertThat(table.lines().findFirst().orElseThrow())
-                .containsSubsequence("gridspace", "outrigger", "raw tcp", "ratio to outrigger", "to reach");
+                .containsPattern("op/s +[0-9.]+ ?[k]? \\(.* [0-9.]+ ?[k]? \\(");
+        assertThat(table.lines().findFirst().orElseThrow()).containsSubsequence("gridspace", "outrigger", "raw tcp");
+        assertThat(table).containsPattern("16 threads, op/s .*\\R  speed-up of gridspace +[0-9.]+ ×");
     }
 
     @Test
@@ -42,31 +42,30 @@ class BenchRunIT {
                 "hand-off",
                 EnumSet.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT, PeerName.REDIS, PeerName.TCP, PeerName.JVM));
         assertThat(table).containsPattern("2 processes, p50 µs +[0-9.]+");
-        assertThat(table).contains("≥ 5 × outrigger: not measured");
+        assertThat(table).doesNotContain("outrigger", "speed-up");
     }
 
     @Test
     void run_counter_countsExactlyFromSeveralProcesses() throws Exception {
         String table = run("counter", EnumSet.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT));
         assertThat(table).containsPattern("4 processes, op/s +[0-9.]+").doesNotContain("not available");
-        assertThat(table).containsPattern("read, 1 process, requests/op +0 .*met");
+        assertThat(table).containsPattern("read, 1 process, requests/op +0\\s");
     }
 
     @Test
     void run_sandbox_namesItsLevelAndComparesProcessorTime() throws Exception {
         String table = run("sandbox", Set.of());
         assertThat(table).containsPattern("sandbox level: (full|os|jvm|process)");
-        assertThat(table.lines().filter(line -> line.startsWith("sandbox, a task that computes, processor ms a task")))
-                .singleElement()
-                .asString()
-                .containsPattern("≥ 0.97[0-9]* × plain jvm: (NOT )?met");
+        assertThat(table)
+                .contains("plain jvm")
+                .containsPattern("a task that computes, processor ms a task .*\\R  speed-up of gridspace +[0-9.]+ ×");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"replicated", "durable-latency", "idle", "restart", "failover", "garbage", "encrypted"})
     void run_ofRowsWithServersOfTheirOwn_measuresAllAndLeavesNoProcess(String row) throws Exception {
         String table = run(row, Set.of(), 1);
-        assertThat(table).contains(" met").doesNotContain("not available").doesNotContain("not measured");
+        assertThat(table).containsPattern("(?m)^\\S.*, .*  -?[0-9]").doesNotContain("not available");
     }
 
     private static String run(String row, Set<PeerName> without) throws Exception {
@@ -93,8 +92,8 @@ class BenchRunIT {
     }
 
     /**
-     * Prints the table for one row, and fails if the verdict is unexpected or a process is left running. The arguments
-     * are the row, the number of rounds and the peers to leave out.
+     * Prints the table for one row, and fails if a measurement of Gridspace fails or a process is left running. The
+     * arguments are the row, the number of rounds and the peers to leave out.
      */
     static final class TinyRun {
         private TinyRun() {}
@@ -109,11 +108,9 @@ class BenchRunIT {
             try {
                 var options =
                         new BenchOptions(List.of(args[0]), scale, without, null, TaskOptions.NONE, ScaleOptions.NONE);
-                boolean reached = new BenchRun(options, new PrintWriter(text), line -> {}).run();
+                boolean isComplete = new BenchRun(options, new PrintWriter(text), line -> {}).run();
                 out.println(text);
-                assertThat(reached)
-                        .isEqualTo(!text.toString().contains("NOT met")
-                                && !text.toString().contains("not measured"));
+                assertThat(isComplete).isTrue();
                 assertThat(ProcessHandle.current().descendants()).isEmpty();
                 exitCode = 0;
             } catch (AssertionError | Exception e) {
