@@ -143,8 +143,12 @@ final class ClassPathUploader {
                     place, replaced == null ? fingerprint : null, () -> JarContent.temporaryCopy(place), part, upload);
         }
         if (replaced == null) {
-            UploadedClassPathEntry entry =
-                    cached(place, fingerprint, out -> part.write(file, out), again -> upload.run(file, again));
+            UploadedClassPathEntry entry = cached(
+                    place,
+                    fingerprint,
+                    out -> part.write(file, out),
+                    out -> Files.copy(file, out),
+                    again -> upload.run(file, again));
             boolean isUnchanged = Objects.equals(fingerprint, ClassPathHashCache.fingerprint(place, variant));
             replaced = isUnchanged ? null : loaded.replacedJar(file);
             if (replaced == null) {
@@ -189,13 +193,22 @@ final class ClassPathUploader {
         return digest.digest();
     }
 
-    /** @param files produces the open part of the entry again */
     private UploadedClassPathEntry cached(
             URL place, @Nullable Fingerprint fingerprint, ContentWriter files, Upload upload) throws IOException {
+        return cached(place, fingerprint, files, files, upload);
+    }
+
+    /**
+     * @param files produces the open part of the entry again
+     * @param whole does the same with less work, if it is known that nothing is withheld
+     */
+    private UploadedClassPathEntry cached(
+            URL place, @Nullable Fingerprint fingerprint, ContentWriter files, ContentWriter whole, Upload upload)
+            throws IOException {
         Hosts hosts = inputs.blobs().hosts();
         UploadedClassPathEntry known = hosts == null ? null : cache.find(fingerprint, hosts);
         if (hosts != null && known != null && (known.encrypted() == null || adopt(known.encrypted(), hosts, place))) {
-            inputs.blobs().adopt(known.open(), hosts, describe(place), files);
+            inputs.blobs().adopt(known.open(), hosts, describe(place), known.isWhole() ? whole : files);
             return known;
         }
         UploadedClassPathEntry stored = upload.run(files);

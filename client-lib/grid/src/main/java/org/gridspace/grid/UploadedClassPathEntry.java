@@ -60,4 +60,9 @@ record UploadedClassPathEntry(
             return null;
         }
     }
+
+    /** Returns whether every worker receives all files of the entry. */
+    boolean isWhole() {
+        return trusted.toString().isEmpty() && unsent.toString().isEmpty();
+    }
 }

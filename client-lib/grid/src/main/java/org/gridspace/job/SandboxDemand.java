@@ -1,6 +1,5 @@
 package org.gridspace.job;
 
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import org.gridspace.annotation.PublicApi;
@@ -45,7 +44,12 @@ public enum SandboxDemand {
 
     /** Parses the output of {@link #toString}. Returns empty for any other text. */
     public static Optional<SandboxDemand> of(String text) {
-        return Arrays.stream(values()).filter(d -> d.toString().equals(text)).findFirst();
+        for (SandboxDemand demand : values()) {
+            if (demand.text.equals(text)) {
+                return Optional.of(demand);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns whether a sandbox of the given level satisfies this requirement. */

@@ -7,6 +7,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.InputEntry;
@@ -24,10 +26,12 @@ final class ActiveJob {
     private final StackReporter stacks;
     private final FileDamageDetector fileDamage = new FileDamageDetector();
     private @Nullable CompletableFuture<Boolean> wantsOutput; // guarded by this
+    private @Nullable PendingMatch<ControlEntry> firstCancellation; // guarded by this
     private volatile Map.@Nullable Entry<String, Map<String, InputEntry>> inputsByHash;
     private final Set<String> refusedJars = ConcurrentHashMap.newKeySet();
     private volatile boolean over;
     private volatile boolean isKeptWhileIdle;
+    private volatile int ownSlots;
     private volatile long taskNanos = -1;
     private volatile long usedAtNanos = System.nanoTime();
     private long checkedAtNanos = usedAtNanos; // confined to the heartbeat
@@ -86,6 +90,28 @@ final class ActiveJob {
     }
 
     /**
+     * Waits with one read for the cancellation of any of the job's tasks, unless that is being done. Returns false if there
+     * has been one, so that each task needs a read of its own.
+     *
+     * @param onEnded called when the read has found a cancellation or has failed
+     */
+    boolean awaitsFirstCancellation(SpaceClient client, Runnable onEnded) {
+        PendingMatch<ControlEntry> read;
+        synchronized (this) {
+            read = firstCancellation;
+            if (over || read != null && !read.future().isCompletedExceptionally()) {
+                return read != null && !read.future().isDone();
+            }
+            ControlEntry any = ControlEntry.cancelTask(id, 0);
+            any.number = null;
+            read = client.read(any, Long.MAX_VALUE);
+            firstCancellation = read;
+        }
+        read.future().whenComplete((found, failure) -> onEnded.run());
+        return true;
+    }
+
+    /**
      * Returns the lookup for a task's inputs. The list of inputs is fetched for the job's first task.
      *
      * @param listHash the value of {@link QueuedTaskEntry#inputs}
@@ -102,6 +128,16 @@ final class ActiveJob {
         }
         Map<String, InputEntry> byName = known.getValue();
         return name -> CompletableFuture.completedFuture(Optional.ofNullable(byName.get(name)));
+    }
+
+    /** Returns the number of slots that one of the owner's tasks occupies, which is computed only once. */
+    int ownSlots(ToIntFunction<ActiveJob> computation) {
+        int known = ownSlots;
+        if (known == 0) {
+            known = computation.applyAsInt(this);
+            ownSlots = known;
+        }
+        return known;
     }
 
     void use() {
@@ -131,7 +167,14 @@ final class ActiveJob {
 
     /** Marks the job as over, for example because its entry no longer exists. */
     void end() {
-        over = true;
+        PendingMatch<ControlEntry> read;
+        synchronized (this) {
+            over = true;
+            read = firstCancellation;
+        }
+        if (read != null) {
+            read.withdraw();
+        }
         stacks.close();
     }
 

@@ -13,7 +13,6 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.common.MachineName;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
-import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.Owner;
 import org.gridspace.job.QueuedTaskEntry;
@@ -87,11 +86,8 @@ public final class InProcessWorker implements AutoCloseable {
     private record InProcessRunners(Function<QueuedTaskEntry, TaskRunner> runners) implements TaskRunnerProvider {
         @Override
         public Loan borrow(LeasedTask task, SpaceClient client, ActiveJob job) {
-            QueuedTaskEntry entry = task.entry();
-            if (entry.number != null) { // cancellable from the start, as in a thread pool
-                task.watchedBy(client.read(ControlEntry.cancelTask(job.id(), entry.number), Long.MAX_VALUE));
-            }
-            return new Loan(runners.apply(entry), () -> {}, () -> true);
+            task.watchForCancellation(client); // from the start, as in a thread pool
+            return new Loan(runners.apply(task.entry()), () -> {}, () -> true);
         }
 
         @Override

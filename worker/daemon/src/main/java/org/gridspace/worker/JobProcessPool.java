@@ -19,6 +19,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntSupplier;
 import org.apache.commons.pool2.BaseKeyedPooledObjectFactory;
 import org.apache.commons.pool2.PooledObject;
+import org.apache.commons.pool2.PooledObjectState;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
 import org.apache.commons.pool2.impl.GenericKeyedObjectPool;
 import org.apache.commons.pool2.impl.GenericKeyedObjectPoolConfig;
@@ -90,6 +91,25 @@ final class JobProcessPool implements TaskRunnerProvider {
         @Nullable
         JobKey key() {
             return trust.key();
+        }
+
+        // The generated methods are slow until the JIT compiler has optimized them, and the pool calls them for each
+        // task.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Binding that
+                    && job == that.job
+                    && client == that.client
+                    && isUnprovenSubtask == that.isUnprovenSubtask
+                    && trust.isOwn() == that.trust.isOwn()
+                    && Objects.equals(key(), that.key())
+                    && Objects.equals(onlyJar, that.onlyJar)
+                    && Objects.equals(java, that.java);
+        }
+
+        @Override
+        public int hashCode() {
+            return job.hashCode();
         }
     }
 
@@ -347,7 +367,9 @@ final class JobProcessPool implements TaskRunnerProvider {
         @Override
         public boolean validateObject(Binding binding, PooledObject<JobProcess> pooled) {
             JobProcess bound = pooled.getObject();
-            return !bound.isUsed || bound.sandboxProcess.isAlive() && !binding.job.isOver() && bound.hasFiles();
+            boolean isReturning = pooled.getState() == PooledObjectState.RETURNING;
+            return !bound.isUsed
+                    || bound.sandboxProcess.isAlive() && !binding.job.isOver() && (isReturning || bound.hasFiles());
         }
 
         @Override
@@ -381,7 +403,7 @@ final class JobProcessPool implements TaskRunnerProvider {
     @Override
     public int slotsOf(LeasedTask task, ActiveJob job) {
         return task.trust().isOwn()
-                ? usual.ownerAllowance().slotsFor(allowanceNeedsOf(job))
+                ? job.ownSlots(own -> usual.ownerAllowance().slotsFor(allowanceNeedsOf(own)))
                 : needsOf(job).slots();
     }
 

@@ -20,7 +20,7 @@ import org.gridspace.job.TimingReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes this worker's timings for one job to the job's space, at most once per second. Nothing is written for a job
+ * Writes this worker's timings for one job to the job's space, at intervals of one to five seconds. Nothing is written for a job
  * that is too short to have a status. Thread-safe; no method blocks.
  */
 final class JobTimingWriter {
@@ -30,6 +30,9 @@ final class JobTimingWriter {
 
     /** Leaves time for the heartbeat that starts the write. */
     private static final long REFRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(TimingReport.REFRESH_MILLIS - 500);
+
+    /** The number of finished attempts from which a busy worker does not put off their report. */
+    private static final int WORTH_WRITING = 20;
 
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -48,10 +51,12 @@ final class JobTimingWriter {
     private TimingBuffer buffer = new TimingBuffer();
     private CompletableFuture<?> lastCommit = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> request = lastCommit;
+    private long unwritten;
     private boolean hasStatus;
     private boolean hasEndedEarly;
     private boolean hasChanged;
     private long usedNanos = createdNanos;
+    private long pauseNanos = PAUSE_NANOS / 2;
     private long writtenNanos = createdNanos - PAUSE_NANOS + MIN_JOB_NANOS;
 
     /** @param threads an executor for blocking work */
@@ -93,6 +98,7 @@ final class JobTimingWriter {
                 || timing.endMicros() * 1_000 - createdNanos >= MIN_JOB_NANOS;
         synchronized (this) {
             buffer.add(timing);
+            unwritten++;
             hasChanged = true;
             hasStatus |= isLate;
         }
@@ -106,13 +112,15 @@ final class JobTimingWriter {
             return false;
         }
         boolean isUrgent = hasChanged && !request.isCompletedExceptionally();
-        if (!request.isDone() || nowNanos - writtenNanos < (isUrgent ? PAUSE_NANOS : REFRESH_NANOS)) {
+        long changeNanos = isBusy && unwritten < WORTH_WRITING ? Math.max(PAUSE_NANOS, pauseNanos) : PAUSE_NANOS;
+        if (!request.isDone() || nowNanos - writtenNanos < (isUrgent ? changeNanos : REFRESH_NANOS)) {
             return true;
         }
         SpaceClient client = feed.client();
         if (client != null && (hasChanged || isBusy)) {
             if (hasStatus) {
                 writtenNanos = nowNanos;
+                pauseNanos = isBusy ? Math.min(REFRESH_NANOS, 2 * pauseNanos) : PAUSE_NANOS / 2;
                 request = write(CompletableFuture.completedFuture(null), client, false);
             } else {
                 request = CompletableFuture.completedFuture(client).thenComposeAsync(this::checkJob, threads);
@@ -161,6 +169,7 @@ final class JobTimingWriter {
         synchronized (this) {
             finished = buffer;
             buffer = new TimingBuffer();
+            unwritten = 0;
             timers = List.copyOf(running);
             hasChanged = false;
         }

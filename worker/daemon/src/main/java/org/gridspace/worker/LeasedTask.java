@@ -426,17 +426,22 @@ final class LeasedTask {
         }
     }
 
-    /** Returns whether the task is running and is not yet being watched for cancellation. */
+    /** Returns whether the task is running and has no read of its own for its cancellation. */
     synchronized boolean isUnwatched() {
         return running && watch == null && batch == null && lease != null;
     }
 
-    /** Cancels the task when the given read finds an entry. The read is withdrawn when the task finishes. */
-    void watchedBy(PendingMatch<ControlEntry> match) {
+    /** Cancels the task when the space has a command to do so. The read is withdrawn when the task finishes. */
+    void watchForCancellation(SpaceClient client) {
+        QueuedTaskEntry its = entry;
+        if (its.job == null || its.number == null) {
+            return;
+        }
+        PendingMatch<ControlEntry> match = client.read(ControlEntry.cancelTask(its.job, its.number), Long.MAX_VALUE);
         boolean tooLate;
         synchronized (this) {
-            watch = match;
-            tooLate = finished;
+            tooLate = finished || watch != null;
+            watch = tooLate ? watch : match;
         }
         if (tooLate) {
             match.withdraw();
@@ -456,6 +461,10 @@ final class LeasedTask {
      */
     synchronized void setAttemptEntry(CompletableFuture<SpaceLease> entry) {
         attemptLease = entry;
+    }
+
+    synchronized boolean needsAttemptEntry() {
+        return attemptLease == null;
     }
 
     private void removeAttemptEntry() {

@@ -85,7 +85,7 @@ final class ProgramClassPathFiles implements AutoCloseable {
                 }
             }
             Iterator<InputCache.Loan> loans =
-                    downloads.borrow(List.copyOf(stored.values()), job, client).iterator();
+                    fetch(List.copyOf(stored.values()), job, downloads, client).iterator();
             stored.keySet().forEach(position -> files.borrowed.add(position, loans.next()));
             for (InputCache.Loan each : files.borrowed) {
                 files.paths.add(each.path().get());
@@ -103,6 +103,27 @@ final class ProgramClassPathFiles implements AutoCloseable {
             if (!complete) {
                 files.close();
             }
+        }
+    }
+
+    /** Borrows the open entries. Those that this worker has as {@link InstalledJars} are put into the cache first. */
+    private static List<InputCache.Loan> fetch(
+            List<StoredInput> entries, UUID job, InputDownloads downloads, SpaceClient client)
+            throws ExecutionException, InterruptedException {
+        List<InputCache.Loan> installed = new ArrayList<>();
+        try {
+            for (StoredInput entry : entries) {
+                if (entry.isVerbatim() && InstalledJars.OWN.mayHave(entry.blob())) {
+                    BlobSource source = InstalledJars.OWN.before(downloads.hosts(client));
+                    installed.add(downloads.cache().borrow(entry.key(), job, InputCache.from(source)));
+                }
+            }
+            for (InputCache.Loan each : installed) {
+                each.path().get();
+            }
+            return downloads.borrow(entries, job, client);
+        } finally {
+            installed.forEach(InputCache.Loan::end);
         }
     }
 

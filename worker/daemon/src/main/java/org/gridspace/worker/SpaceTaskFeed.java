@@ -21,7 +21,6 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.session.SpaceShutdownException;
 import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.job.ControlEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.keys.Identity;
@@ -416,13 +415,25 @@ final class SpaceTaskFeed {
     void watch(LeasedTask task) {
         SpaceClient at = client();
         QueuedTaskEntry entry = task.entry();
-        if (at != null && entry.job != null && entry.number != null) {
-            task.watchedBy(at.read(ControlEntry.cancelTask(entry.job, entry.number), Long.MAX_VALUE));
-            ActiveJob job = jobs.known(entry.job);
-            if (job != null) {
-                TaskAttempt attempt = TaskAttempt.template(entry.job, entry.number);
-                attempt.worker = worker;
-                task.setAttemptEntry(at.write(attempt, job.resultLeaseMillis()));
+        if (at == null || entry.job == null || entry.number == null) {
+            return;
+        }
+        ActiveJob job = jobs.known(entry.job);
+        if (job != null && task.needsAttemptEntry()) {
+            TaskAttempt attempt = TaskAttempt.template(entry.job, entry.number);
+            attempt.worker = worker;
+            task.setAttemptEntry(at.write(attempt, job.resultLeaseMillis()));
+        }
+        if (job == null || !job.awaitsFirstCancellation(at, () -> watchEachTaskOf(job, at))) {
+            task.watchForCancellation(at);
+        }
+    }
+
+    private void watchEachTaskOf(ActiveJob job, SpaceClient at) {
+        for (LeasedTask task : line.leasedTasks()) {
+            boolean isOfJob = task.feed() == this && job.id().equals(task.entry().job);
+            if (isOfJob && !job.isOver() && !task.needsAttemptEntry() && task.isUnwatched()) {
+                task.watchForCancellation(at);
             }
         }
     }

@@ -249,7 +249,8 @@ final class WorkerCore {
             task.sendOutput();
             if (task.ranNanos(now) > WATCH_NANOS && task.isUnwatched()) {
                 task.feed().watch(task);
-            } else if (task.ranNanos(now) > STACKS_NANOS) {
+            }
+            if (task.ranNanos(now) > STACKS_NANOS) {
                 task.feed().watchForStackRequests(task);
             }
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -237,5 +238,30 @@ class ProgramClassPathFilesTest {
                 .isInstanceOf(CodeCache.CodeUnavailableException.class)
                 .hasMessageContaining("files of this machine");
         assertThat(folder.resolve("cache")).isEmptyDirectory();
+    }
+
+    private static Path installedJar() throws URISyntaxException {
+        return Path.of(
+                Test.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+
+    @Test
+    void borrow_jarThatTheWorkerHas_isNotDownloaded() throws Exception {
+        byte[] content = Files.readAllBytes(installedJar());
+
+        try (ProgramClassPathFiles files = borrow(null, stored("a.jar", new byte[] {1}), stored("b.jar", content))) {
+            assertThat(files.paths().get(1)).hasBinaryContent(content);
+            assertThat(downloads.stats()).isEqualTo(new TransferStats(0, 1, 0));
+        }
+    }
+
+    @Test
+    void borrow_otherJarOfTheSameLength_isDownloaded() throws Exception {
+        byte[] content = Files.readAllBytes(installedJar());
+        content[content.length / 2]++;
+
+        try (ProgramClassPathFiles files = borrow(null, stored("b.jar", content))) {
+            assertThat(files.paths().get(0)).hasBinaryContent(content);
+        }
     }
 }

@@ -37,11 +37,15 @@ import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.server.service.LeadershipListener;
+import org.gridspace.task.TaskAttempt;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Request;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxLevel;
+import org.gridspace.worker.sandbox.TaskReply;
+import org.gridspace.worker.sandbox.TaskRequestHandler;
+import org.gridspace.worker.sandbox.TaskRunner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +81,7 @@ class SpaceTaskFeedTest {
     private final UUID job = UUID.randomUUID();
     private final TaskQueue line = new TaskQueue(2, 2, 0);
     private final AtomicInteger taken = new AtomicInteger();
+    private final AtomicInteger blockingReads = new AtomicInteger();
     private volatile boolean full = true;
     private volatile boolean deniesLookups;
     private SpaceServer server;
@@ -98,6 +103,11 @@ class SpaceTaskFeedTest {
 
         @Override
         public void submit(Command command, long nowMillis, Receiver receiver) {
+            if (command instanceof Command.OfSession asked
+                    && asked.request() instanceof Request.Match match
+                    && match.kind() == MatchKind.READ) {
+                blockingReads.incrementAndGet();
+            }
             if (full
                     && command instanceof Command.OfSession asked
                     && asked.request() instanceof Request.Match match
@@ -357,5 +367,78 @@ class SpaceTaskFeedTest {
         feed.close();
 
         assertThat(task.stopped()).isEqualTo(LeasedTask.StopReason.LOST);
+    }
+
+    private List<LeasedTask> twoWatchedTasks() throws Exception {
+        full = false;
+        var spec = new JobSpecEntry();
+        spec.job = job;
+        master.write(spec, HOLD_MILLIS).get();
+        write(1);
+        write(2);
+        feed.connectIfDue(System.nanoTime());
+        List<LeasedTask> tasks = List.of(line.take(), line.take());
+        feed.jobs().find(job).orElseThrow();
+        for (LeasedTask task : tasks) {
+            task.begin(new IdleRunner());
+            feed.watch(task);
+            feed.watch(task); // as the next heartbeat does
+        }
+        return tasks;
+    }
+
+    private static final class IdleRunner implements TaskRunner {
+        @Override
+        public TaskReply run(byte[] task, TaskRequestHandler port) {
+            throw new IllegalStateException("nothing runs here");
+        }
+
+        @Override
+        public long processorNanos() {
+            return 0;
+        }
+
+        @Override
+        public boolean isComputing() {
+            return true;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private boolean takeAttemptEntry(int task) throws Exception {
+        feed.client()
+                .readIfExists(JobEntry.template(job), 0)
+                .future()
+                .get(); // answered after the feed's earlier requests
+        return master.takeIfExists(TaskAttempt.template(job, task), 0)
+                .future()
+                .get()
+                .isPresent();
+    }
+
+    @Test
+    void watch_jobWithoutCancellations_needsOneReadForAllTasks() throws Exception {
+        twoWatchedTasks();
+
+        for (int task = 1; task <= 2; task++) {
+            int number = task;
+            await().until(() -> takeAttemptEntry(number));
+            assertThat(takeAttemptEntry(number)).as("a second entry").isFalse();
+        }
+        assertThat(blockingReads).hasValue(1);
+    }
+
+    @Test
+    void watch_cancellations_stopOnlyTheirTasks_withoutAHeartbeat() throws Exception {
+        List<LeasedTask> tasks = twoWatchedTasks();
+
+        for (LeasedTask task : tasks) {
+            assertThat(task.stopped()).isNull();
+            master.write(ControlEntry.cancelTask(job, task.entry().number), HOLD_MILLIS)
+                    .get();
+            await().until(() -> task.stopped() == LeasedTask.StopReason.CANCELLED);
+        }
     }
 }

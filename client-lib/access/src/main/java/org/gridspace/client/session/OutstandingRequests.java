@@ -197,8 +197,8 @@ final class OutstandingRequests {
             one.request.delivered = false;
         } else if (one.accepted) { // a rejected outcome stays pending, so it is never acknowledged
             pending.remove(sequence);
-            acknowledgements.finished(sequence, one.took(), one.type, one.entryId());
-            finishedRecently = true;
+            acknowledgements.finished(one);
+            finishedRecently |= acknowledgements.isWaiting();
         }
         bytesInFlight -= one.request.bytes;
     }

@@ -21,7 +21,7 @@ final class PendingAcknowledgements {
      */
     private static final int BATCH_SIZE = 64;
 
-    /** A finished request; see {@link #finished}. */
+    /** A finished request, and the type and ID of the entry that it took. The type is null if it took several. */
     private record Finished(
             long sequence, boolean took, @Nullable EntryType type, long entryId) {}
 
@@ -33,6 +33,7 @@ final class PendingAcknowledgements {
     private long lastNumber;
     private long waitingSinceNanos;
     private boolean hasUnsentTakes;
+    private boolean hasDeadline;
     private long eventsArrived;
     private boolean eventsUnsent;
 
@@ -40,17 +41,14 @@ final class PendingAcknowledgements {
         this.environment = environment;
     }
 
-    /**
-     * Records that the outcome of a request has been delivered to the caller.
-     *
-     * @param sequence the sequence number of the request
-     * @param took whether the request took entries
-     * @param type the type of the entry that was taken, or null if several were taken
-     * @param entryId the ID of the entry that was taken
-     */
-    void finished(long sequence, boolean took, @Nullable EntryType type, long entryId) {
-        startWaiting();
-        unsent.add(new Finished(sequence, took, type, entryId));
+    /** Records that the outcome of a request has been delivered to the caller. */
+    void finished(ReplyDelivery delivery) {
+        if (!delivery.isMinor()) {
+            startWaiting();
+            hasDeadline = true;
+        }
+        boolean took = delivery.took();
+        unsent.add(new Finished(delivery.request.request.sequence(), took, delivery.type, delivery.entryId()));
         hasUnsentTakes |= took;
     }
 
@@ -67,9 +65,9 @@ final class PendingAcknowledgements {
         }
     }
 
-    /** Returns whether an acknowledgement is waiting to be sent. */
+    /** Returns whether an acknowledgement must be sent soon. {@linkplain ReplyDelivery#isMinor Minor} ones wait for others. */
     boolean isWaiting() {
-        return eventsUnsent || !unsent.isEmpty();
+        return eventsUnsent || hasDeadline;
     }
 
     /** Returns whether an acknowledgement should be sent without delay, because it covers a take or many requests. */
@@ -105,6 +103,7 @@ final class PendingAcknowledgements {
         if (part.size() <= WireLimits.ACKNOWLEDGED) {
             unsent = new ArrayList<>();
             hasUnsentTakes = false;
+            hasDeadline = false;
         } else {
             part = List.copyOf(unsent.subList(0, WireLimits.ACKNOWLEDGED));
             unsent.subList(0, WireLimits.ACKNOWLEDGED).clear();
@@ -141,6 +140,7 @@ final class PendingAcknowledgements {
             unsent.addAll(0, unconfirmed.removeLast().finished);
         }
         hasUnsentTakes = !unsent.isEmpty();
+        hasDeadline = hasUnsentTakes;
         waitingSinceNanos = environment.nanoTime();
     }
 

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Confined to one thread.
  */
 final class ReplyDelivery {
+    private static final int MAX_MINOR_BYTES = 4 << 10;
+
     final PendingRequest request;
     final Reply reply;
     /** The type of the entry, if the reply contains a single entry. */
@@ -28,6 +30,20 @@ final class ReplyDelivery {
     /** Returns whether the request has permanently removed entries from the space. */
     boolean took() {
         return request.isTake() && (reply instanceof Reply.Found || reply instanceof Reply.FoundBatch);
+    }
+
+    /** Returns whether the acknowledgement would only let the space discard a few bytes, and can therefore wait. */
+    boolean isMinor() {
+        if (reply instanceof Reply.Found found) {
+            return !took() && found.fields().length <= MAX_MINOR_BYTES;
+        }
+        return reply instanceof Reply.Written
+                || reply instanceof Reply.Granted
+                || reply instanceof Reply.Done
+                || reply instanceof Reply.NothingFound
+                || reply instanceof Reply.Withdrawn
+                || reply instanceof Reply.Committed committed
+                        && committed.entryIds().length * Long.BYTES <= MAX_MINOR_BYTES;
     }
 
     /** Returns the ID of the entry that was found, or 0. */

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
-/** Tests what remains of outstanding requests after their session has ended for the callers. */
+/** Tests when finished requests are acknowledged, and what remains of requests after their session has ended. */
 class OutstandingRequestsTest {
     private final OutstandingRequests requests = new OutstandingRequests(ClientEnvironment.REAL, 5);
 
@@ -45,5 +46,38 @@ class OutstandingRequestsTest {
         requests.abandon(take());
         assertThat(requests.isDelivering()).isFalse();
         assertThat(requests.hasUndeliveredTakes()).isTrue();
+    }
+
+    private boolean isAcknowledgedSoon(MatchKind kind, long holdMillis, int entryBytes) {
+        var acknowledgements = new PendingAcknowledgements(ClientEnvironment.REAL);
+        var request = new Request.Match(2, kind, 0, new Template(0, new byte[0]), 0, holdMillis);
+        var found = new Reply.Found(2, 1, 1, new byte[entryBytes], 0);
+        acknowledgements.finished(
+                new ReplyDelivery(new PendingRequest(request, ReplySink.NONE, 0, 0), found, null, true));
+        return acknowledgements.isWaiting();
+    }
+
+    @Test
+    void finished_takeOrLargeReceipt_isAcknowledgedSoon() {
+        assertThat(isAcknowledgedSoon(MatchKind.TAKE, 0, 10)).isTrue();
+        assertThat(isAcknowledgedSoon(MatchKind.TAKE, 1_000, 100_000)).isTrue();
+        assertThat(isAcknowledgedSoon(MatchKind.TAKE, 1_000, 10)).isFalse();
+    }
+
+    @Test
+    void finished_smallReceipts_areAcknowledgedTogether() {
+        var acknowledgements = new PendingAcknowledgements(ClientEnvironment.REAL);
+        for (long sequence = 1; sequence <= 64; sequence++) {
+            assertThat(acknowledgements.isUrgent() || acknowledgements.isWaiting())
+                    .isFalse();
+            var request = new PendingRequest(new Request.Abort(sequence, 1), ReplySink.NONE, 0, 0);
+            acknowledgements.finished(new ReplyDelivery(request, new Reply.Done(sequence), null, true));
+        }
+
+        assertThat(acknowledgements.isUrgent()).isTrue();
+        assertThat(acknowledgements.next(0))
+                .isInstanceOfSatisfying(
+                        Request.Acknowledge.class,
+                        sent -> assertThat(sent.above()).hasSize(64));
     }
 }

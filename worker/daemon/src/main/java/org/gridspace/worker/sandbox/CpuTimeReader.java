@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 final class CpuTimeReader {
     private static final String RUNNABLE = ") R";
 
+    private static final boolean HAS_PROC = Files.exists(Path.of("/proc/self/stat"));
+    private static final int MAX_STAT_BYTES = 1024;
     private static final long LISTING_NANOS = 100_000_000;
 
     /** Linux reports times in ticks of this length, whatever its timer. */
@@ -67,19 +70,24 @@ final class CpuTimeReader {
     long nanos() {
         long sum = 0;
         for (ProcessHandle process : processes()) {
-            sum += process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L)
-                    + (hasPrograms ? nanosOfExitedChildren(process) : 0);
+            sum += HAS_PROC
+                    ? nanosInProc(process)
+                    : process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
         }
         return sum;
     }
 
-    private static long nanosOfExitedChildren(ProcessHandle process) {
-        try {
-            String line = Files.readString(
-                    Path.of("/proc", String.valueOf(process.pid()), "stat"), StandardCharsets.ISO_8859_1);
-            String[] fields = line.substring(line.lastIndexOf(')') + 2)
-                    .split(" ", -1); // from the third field of proc_pid_stat(5)
-            return (Long.parseLong(fields[13]) + Long.parseLong(fields[14])) * TICK_NANOS;
+    /** Unlike {@link ProcessHandle#info}, this does not also look up the command line and the user. */
+    private long nanosInProc(ProcessHandle process) {
+        try (var in = new FileInputStream("/proc/" + process.pid() + "/stat")) {
+            String line = new String(in.readNBytes(MAX_STAT_BYTES), StandardCharsets.ISO_8859_1);
+            String[] fields = line.substring(line.lastIndexOf(')') + 1)
+                    .split(" ", 17); // from the second field of proc_pid_stat(5)
+            long ticks = 0;
+            for (int i = 12; i < (hasPrograms ? 16 : 14) && fields.length == 17; i++) {
+                ticks += Long.parseLong(fields[i]);
+            }
+            return process.isAlive() ? ticks * TICK_NANOS : 0; // otherwise another process may have its ID
         } catch (IOException e) {
             return 0; // the process has exited
         }

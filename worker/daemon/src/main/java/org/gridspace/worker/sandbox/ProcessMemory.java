@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,8 +50,8 @@ final class ProcessMemory {
      * @throws IOException if the process or its first thread has exited
      */
     long privateBytes() throws IOException {
-        List<String> status = lines(process.resolve("status"));
-        if (status.stream().anyMatch(line -> line.startsWith("State:\tZ"))) { // the other threads may still run
+        String status = lines(process.resolve("status"));
+        if (status.contains("\nState:\tZ")) { // the other threads may still run
             throw new IOException("the main thread of the sandbox process has exited");
         }
         long kib = 0;
@@ -77,7 +78,7 @@ final class ProcessMemory {
     /** Returns the memory that no file holds. A page that processes share counts in part. */
     long proportionalBytes() throws IOException {
         try {
-            List<String> sums = lines(process.resolve("smaps_rollup"));
+            String sums = lines(process.resolve("smaps_rollup"));
             OptionalLong anonymous = number(sums, "Pss_Anon:");
             if (anonymous.isPresent()) {
                 return (anonymous.getAsLong()
@@ -195,7 +196,7 @@ final class ProcessMemory {
                 if (line.startsWith("lock:") || line.startsWith("tfd:")) {
                     bytes += REGISTRATION_BYTES;
                 } else if (line.startsWith("scm_fds:")) { // descriptors in transit, which may be full pipes
-                    bytes += number(List.of(line), "scm_fds:").orElse(0) * PIPE_BYTES;
+                    bytes += number("\n" + line, "scm_fds:").orElse(0) * PIPE_BYTES;
                 }
             }
         } catch (IOException e) {
@@ -256,21 +257,26 @@ final class ProcessMemory {
     /** Returns what a Unix socket can queue. The last message may exceed the send buffer by the buffer's size. */
     private static long unixSocketBytes() throws IOException {
         Path setting = Path.of("/proc/sys/net/core/wmem_default");
-        return 2
-                * number(Files.exists(setting) ? lines(setting) : List.of(), "").orElse(208 << 10);
+        return 2 * number(Files.exists(setting) ? lines(setting) : "", "").orElse(208 << 10);
     }
 
-    /** Returns the number that follows the given start of a line. A process chooses its name, which is one such line. */
-    private static OptionalLong number(List<String> lines, String start) {
-        return lines.stream()
-                .filter(line -> line.startsWith(start))
-                .mapToLong(line ->
-                        Long.parseLong(line.substring(start.length()).strip().split(" ", 2)[0]))
-                .findFirst();
+    /** Returns the number that follows the given start of one of the {@link #lines}. */
+    private static OptionalLong number(String lines, String start) {
+        int at = lines.indexOf("\n" + start);
+        if (at < 0) {
+            return OptionalLong.empty();
+        }
+        int from = at + 1 + start.length();
+        int end = lines.indexOf('\n', from);
+        return OptionalLong.of(Long.parseLong(
+                lines.substring(from, end < 0 ? lines.length() : end).strip().split(" ", 2)[0]));
     }
 
-    private static List<String> lines(Path file) throws IOException {
-        return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+    /** Returns the text of a small file, with a line break before each line. */
+    private static String lines(Path file) throws IOException {
+        try (var in = new BufferedInputStream(Files.newInputStream(file))) { // a setting must be read in one call
+    return "\n" + new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+}
     }
 
     private static BufferedReader reader(Path file) throws IOException {
