@@ -15,6 +15,7 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.WireLimits;
@@ -77,6 +78,35 @@ public final class Held<E extends Entry> {
                         session,
                         0,
                         sequence -> new Request.RenewLease(sequence, LeaseKind.TRANSACTION, transaction, leaseMillis));
+    }
+
+    /**
+     * Returns a key that is equal for entries that {@link #renewAll} can renew together: those of one session, if its
+     * space supports the request.
+     */
+    @Internal
+    public Object renewalGroup() {
+        return session.version() >= RenewTransactions.SINCE ? session : this;
+    }
+
+    /**
+     * Renews the leases on several entries in one request. If the future fails, any of the leases may have been renewed,
+     * and {@link #renew} tells which entries are still held.
+     *
+     * @param leaseMillis the new lease durations in milliseconds, for two or more entries of one {@link #renewalGroup}
+     */
+    @Internal
+    public static CompletableFuture<Void> renewAll(Map<Held<?>, Long> leaseMillis) {
+        Session session = leaseMillis.keySet().iterator().next().session;
+        if (session.isClosed()) {
+            return lost();
+        } else if (leaseMillis.size() > RenewTransactions.MAX_RENEWALS) {
+            return CompletableFuture.failedFuture(new RequestRefused("too many leases for one request"));
+        }
+        var renewals = new ArrayList<RenewTransactions.Renewal>(leaseMillis.size());
+        leaseMillis.forEach((held, millis) -> renewals.add(new RenewTransactions.Renewal(held.transaction, millis)));
+        return SimpleCall.withoutResult(Reply.Done.class)
+                .send(session, 0, sequence -> new RenewTransactions(sequence, renewals));
     }
 
     /**

@@ -36,6 +36,7 @@ final class Opcode {
     static final int JOIN = 0x35;
     static final int GET_STATE = 0x36;
     static final int SETTLE = 0x37;
+    static final int RENEW_TRANSACTIONS = 0x38;
     static final int REGISTER = 0x40;
     static final int ACKNOWLEDGE_EVENTS = 0x41;
     static final int DELIVER_DIRECTLY = 0x42;

@@ -66,6 +66,7 @@ public sealed interface Operation extends Request
     sealed interface Rerunnable extends Operation
             permits Request.Withdraw,
                     Request.RenewLease,
+                    RenewTransactions,
                     Request.ReadContents,
                     Request.Enlist,
                     Request.GetState,

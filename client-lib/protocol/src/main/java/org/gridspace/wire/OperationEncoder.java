@@ -61,6 +61,17 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
     }
 
     @Override
+    public WireWriter renewTransactions(RenewTransactions request, WireWriter out) {
+        out.begin(Opcode.RENEW_TRANSACTIONS, request.sequence());
+        out.number(request.renewals().size());
+        for (RenewTransactions.Renewal renewal : request.renewals()) {
+            out.number(renewal.transaction());
+            out.number(renewal.leaseMillis());
+        }
+        return out;
+    }
+
+    @Override
     public WireWriter cancelLease(Request.CancelLease request, WireWriter out) {
         out.begin(Opcode.CANCEL_LEASE, request.sequence());
         out.constant(request.kind());

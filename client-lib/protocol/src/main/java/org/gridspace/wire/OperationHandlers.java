@@ -55,6 +55,8 @@ public record OperationHandlers<C, R>(
     public interface Leases<C, R> {
         R renewLease(Request.RenewLease request, C context);
 
+        R renewTransactions(RenewTransactions request, C context);
+
         R cancelLease(Request.CancelLease request, C context);
     }
 

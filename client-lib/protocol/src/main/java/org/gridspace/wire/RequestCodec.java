@@ -27,6 +27,8 @@ public final class RequestCodec {
     private static final int MIN_CONDITION_BYTES = 3;
     /** Minimum encoded size of a guard. */
     private static final int MIN_GUARD_BYTES = 2;
+    /** Minimum encoded size of the renewal of a transaction. */
+    private static final int MIN_RENEWAL_BYTES = 2;
 
     private RequestCodec() {}
 
@@ -115,6 +117,7 @@ public final class RequestCodec {
             case Opcode.MATCH -> readMatch(sequence, in);
             case Opcode.WITHDRAW -> new Request.Withdraw(sequence, in.number());
             case Opcode.RENEW_LEASE -> new Request.RenewLease(sequence, in.constant(LEASES), in.number(), in.number());
+            case Opcode.RENEW_TRANSACTIONS -> readRenewals(sequence, in);
             case Opcode.CANCEL_LEASE -> new Request.CancelLease(sequence, in.constant(LEASES), in.number());
             case Opcode.WRITE_BATCH -> new Request.WriteBatch(sequence, in.number(), readEntries(in));
             case Opcode.TAKE_BATCH ->
@@ -176,6 +179,15 @@ public final class RequestCodec {
                     "malformed request: a lock guard and the request that it wraps have different sequence numbers");
         }
         return new Request.Guarded(guards, request);
+    }
+
+    private static Request readRenewals(long sequence, WireReader in) throws WireFormatException {
+        int count = in.count(RenewTransactions.MAX_RENEWALS, MIN_RENEWAL_BYTES, "renewals in a request");
+        var renewals = new ArrayList<RenewTransactions.Renewal>(count);
+        for (int i = 0; i < count; i++) {
+            renewals.add(new RenewTransactions.Renewal(in.number(), in.number()));
+        }
+        return new RenewTransactions(sequence, renewals);
     }
 
     private static Request.OpenScope readScope(long sequence, WireReader in) throws WireFormatException {

@@ -149,6 +149,12 @@ final class Samples {
         return Map.of("GetAny", new PieceRequest.GetAny(39, List.of(PIECE), 100));
     }
 
+    /** Returns the requests that protocol version 5 added. */
+    static Map<String, Request> requestsSince5() {
+        var renewals = List.of(new RenewTransactions.Renewal(8, 750), new RenewTransactions.Renewal(300, 10_000));
+        return Map.of("RenewTransactions", new RenewTransactions(45, renewals));
+    }
+
     /** Returns the replies that protocol version 2 added. */
     static Map<String, Reply> repliesSince2() {
         Map<String, Reply> all = new LinkedHashMap<>();

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +32,8 @@ class WireFormatTest {
                                 Samples.requests(),
                                 Samples.requestsSince2(),
                                 Samples.requestsSince3(),
-                                Samples.requestsSince4())
+                                Samples.requestsSince4(),
+                                Samples.requestsSince5())
                         .flatMap(samples -> samples.values().stream())
                         .map(Object::getClass)
                         .distinct())
@@ -107,9 +109,29 @@ class WireFormatTest {
         actual.put("Match without job entries", HEX.formatHex(frame(take)));
         Samples.requestsSince4().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
         var preface = new WireWriter(64);
-        ClientPreface.current().write(preface);
+        new ClientPreface(1, 4, WireLimits.FRAME_BYTES).write(preface);
         actual.put("client preface", HEX.formatHex(preface.toByteArray()));
         assertThat(lines(actual)).isEqualTo(golden("golden-v4.txt"));
+    }
+
+    @Test
+    void everyMessageSinceVersion5_hasItsGoldenBytes() throws Exception {
+        Map<String, String> actual = new LinkedHashMap<>();
+        Samples.requestsSince5().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
+        var preface = new WireWriter(64);
+        ClientPreface.current().write(preface);
+        actual.put("client preface", HEX.formatHex(preface.toByteArray()));
+        assertThat(lines(actual)).isEqualTo(golden("golden-v5.txt"));
+    }
+
+    @Test
+    void renewTransactions_withTooManyRenewals_isMalformed() {
+        var renewals = Collections.nCopies(RenewTransactions.MAX_RENEWALS + 1, new RenewTransactions.Renewal(1, 1));
+        byte[] bytes = frame(new RenewTransactions(1, renewals));
+
+        assertThatThrownBy(() -> RequestCodec.read(body(bytes)))
+                .isInstanceOf(WireFormatException.class)
+                .hasMessageContaining("renewals");
     }
 
     @Test
@@ -143,6 +165,7 @@ class WireFormatTest {
         requests.addAll(Samples.requestsSince2().values());
         requests.addAll(Samples.requestsSince3().values());
         requests.addAll(Samples.requestsSince4().values());
+        requests.addAll(Samples.requestsSince5().values());
         for (Request request : requests) {
             byte[] bytes = frame(request);
             List<Request> read = RequestCodec.read(body(bytes));

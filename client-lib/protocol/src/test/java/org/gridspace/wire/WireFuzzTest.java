@@ -47,6 +47,7 @@ class WireFuzzTest {
         Samples.requestsSince2().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.requestsSince3().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.requestsSince4().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
+        Samples.requestsSince5().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.steps().forEach(step -> frames.add(unframed(WireFormatTest.frame(new HeapRequest.Sync(45, step)))));
         frames.add(unframed(WireFormatTest.requestBatch()));
         assertThat(mutated(WireFuzzTest::requests, frames)).isBetween(1, ROUNDS - 1);

@@ -83,7 +83,7 @@ public final class InProcessWorker implements AutoCloseable {
         return info;
     }
 
-    private record InProcessRunners(Function<QueuedTaskEntry, TaskRunner> runners) implements TaskRunnerProvider {
+    record InProcessRunners(Function<QueuedTaskEntry, TaskRunner> runners) implements TaskRunnerProvider {
         @Override
         public Loan borrow(LeasedTask task, SpaceClient client, ActiveJob job) {
             task.watchForCancellation(client); // from the start, as in a thread pool

@@ -22,7 +22,6 @@ import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.SubtaskResultEntry;
-import org.gridspace.vocabulary.DualClockTime;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskRunner;
 import org.jspecify.annotations.Nullable;
@@ -394,17 +393,15 @@ final class LeasedTask {
         return running ? now - startedAtNanos : 0;
     }
 
-    /** See {@link RenewedLease#renewIfDue}. */
-    void renewIfDue(DualClockTime now) {
-        RenewedLease its = lease;
-        if (its != null && stopped() != StopReason.LOST) {
-            its.renewIfDue(now);
-        }
+    /** Returns the lease that the heartbeat must renew, or null if there is none. */
+    @Nullable
+    RenewedLease leaseToRenew() {
+        return stopped() == StopReason.LOST ? null : lease;
     }
 
     /**
-     * Renews the entry of a subtask now and with each renewal of the task lease. The master renews only its own tasks,
-     * and a secured space accepts no result for an entry that has expired.
+     * Renews the entry of a subtask now and for as long as the task lease is renewed. The master renews only its own
+     * tasks, and a secured space accepts no result for an entry that has expired.
      */
     void keepSubtaskEntry(long leaseMillis) {
         if (entry.subtask != null) {

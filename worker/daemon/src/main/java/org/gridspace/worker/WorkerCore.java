@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -244,8 +245,8 @@ final class WorkerCore {
         if (emptyBeats > IDLE_AFTER_BEATS && emptyBeats % IDLE_BEAT_DIVISOR != 0) {
             return;
         }
+        renewLeases(moment);
         for (LeasedTask task : line.leasedTasks()) {
-            task.renewIfDue(moment);
             task.sendOutput();
             if (task.ranNanos(now) > WATCH_NANOS && task.isUnwatched()) {
                 task.feed().watch(task);
@@ -273,6 +274,14 @@ final class WorkerCore {
         giveBackIfSuspended();
         slotThreads.ensureAtLeast(line.runLimit());
         refill();
+    }
+
+    private void renewLeases(DualClockTime now) {
+        List<RenewedLease> leases = line.leasedTasks().stream()
+                .map(LeasedTask::leaseToRenew)
+                .filter(Objects::nonNull)
+                .toList();
+        RenewedLease.renewDue(leases, now, answers);
     }
 
     /**

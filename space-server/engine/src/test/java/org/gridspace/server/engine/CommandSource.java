@@ -17,6 +17,7 @@ import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -200,6 +201,8 @@ final class CommandSource {
             return origin.asks(n -> new Request.Commit(n, anyTransaction(session), entries(3)));
         } else if (kind < 88) {
             return origin.asks(n -> new Request.Abort(n, anyTransaction(session)));
+        } else if (kind < 90 && space.takes.level() >= RenewTransactions.SINCE) {
+            return origin.asks(n -> new RenewTransactions(n, renewals(session)));
         } else if (kind < 93) {
             LeaseKind leased = leased();
             return origin.asks(n -> new Request.RenewLease(n, leased, ofKind(leased, session), lease()));
@@ -208,6 +211,14 @@ final class CommandSource {
             return origin.asks(n -> new Request.CancelLease(n, leased, ofKind(leased, session)));
         }
         return origin.asks(n -> new Request.Withdraw(n, anyOf(space.blocked(session), 10)));
+    }
+
+    private List<RenewTransactions.Renewal> renewals(long session) {
+        var renewals = new ArrayList<RenewTransactions.Renewal>();
+        for (int i = random.nextInt(5); i > 0; i--) {
+            renewals.add(new RenewTransactions.Renewal(anyTransaction(session), lease()));
+        }
+        return renewals;
     }
 
     private LeaseKind leased() {

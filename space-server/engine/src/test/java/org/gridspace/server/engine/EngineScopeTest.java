@@ -15,6 +15,7 @@ import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
@@ -128,6 +129,7 @@ class EngineScopeTest extends ScopeScenario {
         refused.add(inside().asks(n -> new Request.OpenScope(n, 9, 9, 1_000, hold, "job", 1_000)));
         refused.add(inside().asks(n -> new Request.CancelLease(n, LeaseKind.CONTENTS, 1)));
         refused.add(inside().asks(n -> new Request.RenewLease(n, LeaseKind.REGISTRATION, 1, 1_000)));
+        refused.add(inside().asks(n -> new RenewTransactions(n, List.of(new RenewTransactions.Renewal(hold, 1)))));
         refused.forEach(command -> assertOutOfScope(apply(command)));
         assertThat(apply(new ServiceCommand.AttachSession(new SessionId(9, 9), 0)))
                 .isInstanceOf(Outcome.Refused.class);

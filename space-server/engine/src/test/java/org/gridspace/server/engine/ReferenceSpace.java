@@ -317,7 +317,7 @@ final class ReferenceSpace {
         return written;
     }
 
-    private Outcome renew(Request.RenewLease renew, Client client) {
+    Outcome renew(Request.RenewLease renew, Client client) {
         if (renew.leaseMillis() <= 0) {
             return refused(Refusal.BAD_REQUEST);
         }

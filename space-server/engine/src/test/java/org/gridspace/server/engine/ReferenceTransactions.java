@@ -20,7 +20,9 @@ import org.gridspace.server.engine.session.Transaction.State;
 import org.gridspace.server.engine.session.TwoPhaseCommitState;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Operation;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -77,8 +79,22 @@ final class ReferenceTransactions {
             return begin(begin, client);
         } else if (request instanceof Request.Enlist enlist) {
             return enlist(enlist, client);
+        } else if (request instanceof RenewTransactions renew) {
+            return renewAll(renew, client);
         }
         return voting.perform(request, client);
+    }
+
+    private Outcome renewAll(RenewTransactions renew, Client client) {
+        List<Outcome> outcomes = new ArrayList<>();
+        for (RenewTransactions.Renewal each : renew.renewals()) {
+            var single = new Request.RenewLease(1, LeaseKind.TRANSACTION, each.transaction(), each.leaseMillis());
+            outcomes.add(space.renew(single, client));
+        }
+        return outcomes.stream()
+                .filter(Outcome.Refused.class::isInstance)
+                .findFirst()
+                .orElse(new Outcome.Done());
     }
 
     private Outcome begin(Request.Begin begin, Client client) {

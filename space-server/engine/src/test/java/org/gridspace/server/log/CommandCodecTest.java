@@ -3,8 +3,6 @@ package org.gridspace.server.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -44,7 +42,7 @@ class CommandCodecTest {
             String hex = HexFormat.of().formatHex(encode(command));
             lines.append(name).append(": ").append(hex).append('\n');
         }
-        assertThat(lines.toString()).isEqualTo(golden());
+        assertThat(lines.toString()).isEqualTo(CommandSamples.golden("commands-1.txt"));
     }
 
     private static byte[] encode(Command command) {
@@ -56,12 +54,6 @@ class CommandCodecTest {
         assertThat(CommandCodec.encode(
                         read, bytes[1] == WireRequestFormat.KIND ? FeatureLevel.NEWEST : FeatureLevel.FIRST))
                 .isEqualTo(bytes);
-    }
-
-    private static String golden() throws Exception {
-        try (InputStream in = CommandCodecTest.class.getResourceAsStream("commands-1.txt")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 
     @Test

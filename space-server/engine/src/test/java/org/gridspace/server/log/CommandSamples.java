@@ -1,5 +1,7 @@
 package org.gridspace.server.log;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ import org.gridspace.vocabulary.heap.HeapReference;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
 
 /** Provides one or more sample commands of each kind. */
@@ -57,7 +60,20 @@ final class CommandSamples {
         all.addAll(ofOutside());
         all.addAll(ofLocks());
         all.addAll(ofHeaps());
+        var renewals = List.of(new RenewTransactions.Renewal(8, 750), new RenewTransactions.Renewal(9, EVER));
+        all.add(ORIGIN.asks(n -> new RenewTransactions(n, renewals)));
         return all;
+    }
+
+    /** Returns the lines of a golden file, followed by those of the requests that feature level 5 added. */
+    static String golden(String file) throws IOException {
+        var lines = new StringBuilder();
+        for (String name : List.of(file, "commands-5.txt")) {
+            try (InputStream in = CommandSamples.class.getResourceAsStream(name)) {
+                lines.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return lines.toString();
     }
 
     private static List<Command> ofService() {

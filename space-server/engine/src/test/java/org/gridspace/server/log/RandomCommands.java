@@ -15,6 +15,7 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.Operation;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
 
 /**
@@ -49,8 +50,21 @@ final class RandomCommands {
     }
 
     Command next() {
-        Object made = record(kinds.get(random.nextInt(kinds.size())));
+        Class<?> kind = kinds.get(random.nextInt(kinds.size()));
+        if (kind == RenewTransactions.class) {
+            return renewTransactions();
+        }
+        Object made = record(kind);
         return made instanceof Operation request ? new Command.OfSession(number(), request) : (Command) made;
+    }
+
+    /** The log stores this request only as a wire message, which has no negative numbers and no sequence number 0. */
+    private Command renewTransactions() {
+        var renewals = new ArrayList<RenewTransactions.Renewal>();
+        for (int i = random.nextInt(5); i > 0; i--) {
+            renewals.add(new RenewTransactions.Renewal(number() & Long.MAX_VALUE, number() & Long.MAX_VALUE));
+        }
+        return new Command.OfSession(number() & Long.MAX_VALUE, new RenewTransactions(Math.max(1, number()), renewals));
     }
 
     private Object record(Class<?> type) {
@@ -95,6 +109,7 @@ final class RandomCommands {
             var asked = new ArrayList<Class<?>>();
             collect(Operation.class, asked);
             asked.remove(Request.Guarded.class);
+            asked.remove(RenewTransactions.class);
             return record(asked.get(random.nextInt(asked.size())));
         } else if (type.isEnum()) {
             return type.getEnumConstants()[random.nextInt(type.getEnumConstants().length)];

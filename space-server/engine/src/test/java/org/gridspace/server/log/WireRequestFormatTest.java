@@ -3,8 +3,6 @@ package org.gridspace.server.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -69,9 +67,7 @@ class WireRequestFormatTest {
                     .append(HexFormat.of().formatHex(logged(request)))
                     .append('\n');
         }
-        try (InputStream golden = WireRequestFormatTest.class.getResourceAsStream("commands-3.txt")) {
-            assertThat(lines.toString()).isEqualTo(new String(golden.readAllBytes(), StandardCharsets.UTF_8));
-        }
+        assertThat(lines.toString()).isEqualTo(CommandSamples.golden("commands-3.txt"));
     }
 
     @Test

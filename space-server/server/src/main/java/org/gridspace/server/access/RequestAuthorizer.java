@@ -13,6 +13,7 @@ import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Operation;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
 
 /**
@@ -205,6 +206,10 @@ public final class RequestAuthorizer {
             return checkListing(open);
         } else if (request instanceof Request.ReadContents read) {
             checkQuery(LeaseKind.CONTENTS, read.contents());
+        } else if (request instanceof RenewTransactions renew) {
+            for (RenewTransactions.Renewal renewal : renew.renewals()) {
+                checkTransaction(renewal.transaction());
+            }
         } else if (request instanceof Request.Abort abort) {
             checkTransaction(abort.transaction());
             caller.rememberLeasesOf(abort.transaction());

@@ -10,6 +10,7 @@ import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.OperationHandlers;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
 
 /**
@@ -102,6 +103,11 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
 
     @Override
     public MemoryEstimate renewLease(Request.RenewLease request, MemoryEstimate sum) {
+        return sum;
+    }
+
+    @Override
+    public MemoryEstimate renewTransactions(RenewTransactions request, MemoryEstimate sum) {
         return sum;
     }
 

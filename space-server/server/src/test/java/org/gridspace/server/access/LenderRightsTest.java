@@ -56,6 +56,7 @@ import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.UploadClaim;
@@ -486,6 +487,10 @@ class LenderRightsTest extends JobScenario {
         denied(n -> new Request.AcquireLock(n, "subtasks of 1", 0));
         long lease = submitAndLease(lender, task(job, 0));
         accepted(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, lease, LONG));
+        var own = new RenewTransactions.Renewal(lease, LONG);
+        var shared = new RenewTransactions.Renewal(1L << 41, LONG);
+        accepted(n -> new RenewTransactions(n, List.of(own)));
+        denied(n -> new RenewTransactions(n, List.of(own, shared)));
         denied(n -> new Request.AcquireLock(n, "scene", 0));
         long token = ((Reply.LockGranted) accepted(n -> new Request.AcquireLock(n, "subtasks of 1", 0))).token();
         denied(n -> new Request.Guarded(

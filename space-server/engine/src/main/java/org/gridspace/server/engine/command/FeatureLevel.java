@@ -14,6 +14,7 @@ package org.gridspace.server.engine.command;
  *   <li>Requests to a heap identify the process that holds references to its objects, and heaps are garbage collected.
  *       All replicas have the same write and take counters. The log stores requests as their wire messages.
  *   <li>Templates can exclude job entries.
+ *   <li>One request can renew several transactions.
  * </ol>
  */
 public final class FeatureLevel {
@@ -29,7 +30,7 @@ public final class FeatureLevel {
     public static final int JOB_PROTECTION = 4;
 
     /** The newest level that this release supports. */
-    public static final int NEWEST = 4;
+    public static final int NEWEST = 5;
 
     private FeatureLevel() {}
 }

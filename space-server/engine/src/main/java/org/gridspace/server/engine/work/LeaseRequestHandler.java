@@ -17,6 +17,7 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.wire.OperationHandlers;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
 
 /**
@@ -53,6 +54,20 @@ final class LeaseRequestHandler implements OperationHandlers.Leases<Session, Out
             case REGISTRATION -> renewGrant(registrations.grants(), request);
             case CONTENTS -> renewGrant(matchSets.grants(), request);
         };
+    }
+
+    @Override
+    public Outcome renewTransactions(RenewTransactions request, Session session) {
+        Outcome outcome = new Outcome.Done();
+        for (RenewTransactions.Renewal renewal : request.renewals()) {
+            Outcome its = renewal.leaseMillis() <= 0
+                    ? badLease()
+                    : renewTransaction(renewal.transaction(), renewal.leaseMillis(), session);
+            if (its instanceof Outcome.Refused && outcome instanceof Outcome.Done) {
+                outcome = its;
+            }
+        }
+        return outcome;
     }
 
     private <G extends LeasedQuery> Outcome renewGrant(LeasedQueryTable<G> grants, Request.RenewLease request) {

@@ -13,6 +13,7 @@ import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.OperationHandlers;
+import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
 
 /**
@@ -74,6 +75,11 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
         long id = view.leaseOf(request.kind(), request.id());
         return new Request.RenewLease(
                 request.sequence(), request.kind(), id, view.scope().capLease(request.leaseMillis()));
+    }
+
+    @Override
+    public Operation renewTransactions(RenewTransactions request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
     }
 
     @Override
