@@ -116,7 +116,14 @@ final class JobMaster {
         var outcomes = new JobOutcomes(context, state, connection::get, reader, heap, creditReporter, progress);
         var workers = new JobDispatchContext(context, outcomes::discard);
         this.dispatcher = new JobDispatcher(
-                outage::link, job, name, options.scheduling(), options.lease(), workers, session.callbacks());
+                outage::link,
+                job,
+                name,
+                options.scheduling(),
+                options.lease(),
+                workers,
+                resultFolder,
+                session.callbacks());
         this.cache = JobCache.of(context, sender, reader, progress);
         this.failures = flag(SavedFailure.PROPERTY, cache != null) ? new FailureSaver(context, sender) : null;
         this.tasks = new JobTasks(context, dispatcher, outcomes);

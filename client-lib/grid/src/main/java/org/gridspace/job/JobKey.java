@@ -21,6 +21,7 @@ public final class JobKey {
 
     private final SymmetricKey key;
     private final String id;
+    private final String resultFolder;
 
     /** Empty in the workers of other owners, because this key outlives the job. */
     private final byte[] namedObjectsKey;
@@ -31,6 +32,7 @@ public final class JobKey {
         namedObjectsKey = Arrays.copyOfRange(secrets, end, secrets.length);
         key = new SymmetricKey(Arrays.copyOf(secrets, end));
         id = key.name("job key");
+        resultFolder = key.name("result folder");
     }
 
     /**
@@ -89,7 +91,7 @@ public final class JobKey {
 
     /** Returns the name of the job's {@link ResultFolder}. */
     String resultFolder() {
-        return key.name("result folder");
+        return resultFolder;
     }
 
     /**

@@ -3,9 +3,11 @@ package org.gridspace.job;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.gridspace.annotation.Internal;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.Os;
@@ -14,9 +16,9 @@ import org.gridspace.disk.UserFolder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory through which trusted workers pass large results to a job's master that runs as the same user on the
- * same machine. The results need no hash, because only that user can access the directory, and the entries that name
- * them are authenticated.
+ * The directory through which a job's master and the trusted workers that run as the same user on the same machine pass
+ * large results and tasks. The results need no hash, because only that user can access the directory, and the entries that
+ * name them are authenticated. A task's file is named after its attempt, and is covered by the proof in its entry.
  *
  * <p>The master creates the directory under a name that is derived from the job's key. A worker uses the directory only
  * if it exists, so master and worker need no other coordination. The master locks a file beside the directory, which
@@ -28,11 +30,22 @@ public final class ResultFolder {
     private static final String PROPERTY = "gridspace.local-results";
     private static final String LOCK_SUFFIX = ".lock";
 
+    /** Twice the largest result, so that results never fill the disk. */
+    private static final long MIN_FREE_BYTES = 2L << 30;
+
+    private static final Pattern NETWORK_FILE_SYSTEMS =
+            Pattern.compile("(nfs|cifs|smb|fuse|afs|afp|ceph|lustre|gpfs|beegfs).*");
+
+    private static volatile @Nullable FolderDisk lastDisk;
+
     private final @Nullable JobKey key;
     private @Nullable Claim claim; // guarded by this, as is the next field
     private boolean isClosed;
 
     private record Claim(Path folder, ExclusiveFileLock lock) {}
+
+    /** @param disk null if it is a network file system */
+    private record FolderDisk(Path folder, @Nullable FileStore disk) {}
 
     /** @param key the job's key, or null if all results must go through the space */
     public ResultFolder(@Nullable JobKey key) {
@@ -41,6 +54,32 @@ public final class ResultFolder {
 
     static Path root() {
         return UserFolder.gridspaceDirectory().resolve("results");
+    }
+
+    /** Returns whether a job's directory exists on a local disk that has room. */
+    public static boolean isUsable(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return false;
+        }
+        FolderDisk known = lastDisk;
+        if (known == null || !known.folder().equals(folder)) { // finding a file store parses the table of all mounts
+            FileStore found = Files.getFileStore(folder);
+            known = new FolderDisk(
+                    folder, NETWORK_FILE_SYSTEMS.matcher(found.type()).matches() ? null : found);
+            lastDisk = known;
+        }
+        FileStore disk = known.disk();
+        return disk != null && disk.getUsableSpace() >= MIN_FREE_BYTES;
+    }
+
+    /** Returns the file for the serialized task of an attempt of the job with this key. */
+    public static Path taskFile(JobKey key, long attempt) {
+        return root().resolve(key.resultFolder()).resolve("task-" + Long.toHexString(attempt));
+    }
+
+    /** Returns the file for the serialized task of an attempt, or null if this job has no directory. */
+    public synchronized @Nullable Path taskFile(long attempt) {
+        return key == null || claim == null ? null : taskFile(key, attempt);
     }
 
     /** Creates the directory. If that is impossible or switched off, the job's results go through the space. */

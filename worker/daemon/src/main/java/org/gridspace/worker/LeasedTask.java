@@ -109,10 +109,11 @@ final class LeasedTask {
         return java;
     }
 
-    /** Records the task's job and checks whether the task is authentic. {@code key} is null in an untrusted worker. */
+    /** Records the task's job, reads its {@link TaskFile} if any, and checks whether it is authentic. {@code key} is null in an untrusted worker. */
     void belongsTo(JobDescriptor of, @Nullable JobKey key) {
         job = of;
-        trust = key != null && key.verifies(entry) ? new TaskTrust(key, of.isOwn()) : TaskTrust.NONE;
+        boolean isAuthentic = key != null && (entry.task == null ? TaskFile.complete(entry, key) : key.verifies(entry));
+        trust = isAuthentic ? new TaskTrust(key, of.isOwn()) : TaskTrust.NONE;
     }
 
     /** Makes the first task of the leased batch the current one. */

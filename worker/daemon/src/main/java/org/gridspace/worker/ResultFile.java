@@ -6,37 +6,27 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.gridspace.disk.Os;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.LocalResult;
+import org.gridspace.job.ResultFolder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one result into the {@link org.gridspace.job.ResultFolder} of a master that runs on this machine. Confined to
+ * Writes one result into the {@link ResultFolder} of a master that runs on this machine. Confined to
  * the slot's thread.
  */
 final class ResultFile {
     private static final Logger LOG = System.getLogger(ResultFile.class.getName());
 
-    /** Twice the largest result, so that results never fill the disk. */
-    private static final long MIN_FREE_BYTES = 2L << 30;
-
     private static final int READ_BYTES = 1 << 20;
-    private static final Pattern NETWORK_FILE_SYSTEMS =
-            Pattern.compile("(nfs|cifs|smb|fuse|afs|afp|ceph|lustre|gpfs|beegfs).*");
-
-    private static volatile @Nullable FolderDisk lastDisk;
 
     private final LocalResult name;
     private final OutputStream out;
     private long length;
-
-    private record FolderDisk(Path folder, FileStore disk) {}
 
     /** @param out writes to the file that {@code name} refers to */
     ResultFile(LocalResult name, OutputStream out) {
@@ -53,7 +43,7 @@ final class ResultFile {
         Path file = name.path();
         Path folder = file.resolveSibling("");
         try {
-            if (!Files.isDirectory(folder) || !isSuitable(diskOf(folder))) {
+            if (!ResultFolder.isUsable(folder)) {
                 return null;
             }
             Files.createFile(file, Os.mode(file, "rw-------"));
@@ -65,20 +55,6 @@ final class ResultFile {
         }
         name.delete();
         return null;
-    }
-
-    /** Finding a file store parses the table of all mounts, so the result is kept for the job's next file. */
-    private static FileStore diskOf(Path folder) throws IOException {
-        FolderDisk known = lastDisk;
-        if (known == null || !known.folder().equals(folder)) {
-            known = new FolderDisk(folder, Files.getFileStore(folder));
-            lastDisk = known;
-        }
-        return known.disk();
-    }
-
-    private static boolean isSuitable(FileStore disk) throws IOException {
-        return !NETWORK_FILE_SYSTEMS.matcher(disk.type()).matches() && disk.getUsableSpace() >= MIN_FREE_BYTES;
     }
 
     /** Appends bytes. After a failure, {@link #moveTo} still returns what was written before. */

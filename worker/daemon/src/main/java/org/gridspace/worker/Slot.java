@@ -163,7 +163,9 @@ final class Slot implements Runnable {
                     ? Optional.of("a job with a quorum has no subtasks on other workers")
                     : task.java().admission().refusal(entry, task.trust().isOwn());
             if (refusal.isPresent()) {
-                LOG.log(Level.WARNING, "Refusing task " + number + " of job " + jobId + ": " + refusal.get());
+                LOG.log(
+                        entry.task == null ? Level.DEBUG : Level.WARNING,
+                        "Refusing task " + number + " of job " + jobId + ": " + refusal.get());
                 return commitAction(task, results(task).failure(Kind.REFUSED, refusal.get()), REFUSAL_LEASE_MILLIS);
             }
             Long parent = entry.parent;

@@ -16,6 +16,7 @@ import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.Timeout;
+import org.gridspace.worker.JitOptions;
 import org.gridspace.worker.WorkerConfig;
 
 /** Builds the command that starts the worker process, using this process's Java and only the jars that a worker needs. */
@@ -43,17 +44,11 @@ public final class WorkerCommandLine {
     /** Above 32 GiB of heap, the JVM cannot use the JDK's class archive. */
     private static final int MAX_HEAP_MEBIBYTES = 16 << 10;
 
-    /**
-     * The JVM options of a worker on any machine. The compilers wait longer than usual, so that they do not compete with the start. The
-     * optimizing compiler must stay enabled, because hashing is ten times slower without it. Inlining is limited as in the launcher.
-     */
-    public static final List<String> JVM_OPTIONS = List.of(
-            "-XX:+UseSerialGC",
-            "-XX:CompileThresholdScaling=4",
-            "-XX:FreqInlineSize=60",
-            "-XX:InlineSmallCode=500",
-            "-XX:-UsePerfData",
-            "-XX:MetaspaceSize=64m");
+    /** The JVM options of a worker on any machine. */
+    public static final List<String> JVM_OPTIONS = Stream.concat(
+                    Stream.of("-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:MetaspaceSize=64m"),
+                    JitOptions.WORKER.stream())
+            .toList();
 
     private WorkerCommandLine() {}
 

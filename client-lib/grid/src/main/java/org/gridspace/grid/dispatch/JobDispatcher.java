@@ -13,7 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.gridspace.client.session.ClientName;
 import org.gridspace.job.ResultEntry;
+import org.gridspace.job.ResultFolder;
 import org.gridspace.job.Scheduling;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.vocabulary.DualClockTime;
@@ -29,6 +31,7 @@ public final class JobDispatcher {
     private static final long BATCH_PAUSE_MILLIS = 10;
 
     private final SpaceTaskChannel channel;
+    private final LocalTasks localTasks;
     private final TaskSupervisor supervisor;
     private final TaskDispatch dispatch;
     private final WorkerReportCollector reports;
@@ -51,10 +54,12 @@ public final class JobDispatcher {
             Scheduling scheduling,
             Duration lease,
             DispatchContext context,
+            ResultFolder folder,
             Executor threads) {
         LongSupplier clock = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         Executor afterPause = CompletableFuture.delayedExecutor(BATCH_PAUSE_MILLIS, TimeUnit.MILLISECONDS, threads);
-        var toSpace = new SpaceTaskChannel(links, job, lease.toMillis());
+        localTasks = new LocalTasks(folder, ClientName.machine());
+        var toSpace = new SpaceTaskChannel(links, job, lease.toMillis(), localTasks);
         Function<TaskDispatch.Listener, TaskDispatch> factory = listener -> scheduling.isGranted()
                 ? new AssignmentDispatch(
                         links,
@@ -125,7 +130,11 @@ public final class JobDispatcher {
 
     /** Accepts a result without blocking. Returns the action that reads or discards it, which may block, or null. */
     public @Nullable Runnable onResult(ResultEntry result) {
-        return result instanceof TaskResultEntry ofAttempt ? dispatch.onResult(ofAttempt) : null;
+        if (!(result instanceof TaskResultEntry ofAttempt)) {
+            return null;
+        }
+        Runnable resend = localTasks.onResult(ofAttempt);
+        return resend != null ? resend : dispatch.onResult(ofAttempt);
     }
 
     /** Returns human-readable lines about the workers that have made offers, and about the quorum. */

@@ -32,11 +32,13 @@ final class SpaceTaskChannel implements TaskChannel {
     private final Supplier<@Nullable SpaceLink> links;
     private final UUID job;
     private final long jobLeaseMillis;
+    private final LocalTasks localTasks;
     private final Set<WrittenAttempt> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger renewalsInFlight = new AtomicInteger();
 
     /** @param links returns the current link to the space, or null during an outage */
-    SpaceTaskChannel(Supplier<@Nullable SpaceLink> links, UUID job, long jobLeaseMillis) {
+    SpaceTaskChannel(Supplier<@Nullable SpaceLink> links, UUID job, long jobLeaseMillis, LocalTasks localTasks) {
+        this.localTasks = localTasks;
         this.links = links;
         this.job = job;
         this.jobLeaseMillis = jobLeaseMillis;
@@ -136,19 +138,22 @@ final class SpaceTaskChannel implements TaskChannel {
             if (link == null) {
                 return;
             }
+            QueuedTaskEntry sent = localTasks.store(entry, to::onDropped);
+            if (!open.contains(this)) { // it was closed before it had a file
+                localTasks.delete(entry);
+            }
             long millis = leaseMillis();
             DualClockTime now = DualClockTime.now();
-            link.write(entry, entry.task == null ? 0 : entry.task.length, millis)
-                    .whenComplete((granted, failure) -> {
-                        if (failure == null) {
-                            written(granted, now, millis);
-                        } else if (SpaceLink.isOutage(failure)) {
-                            notWritten(failure);
-                            link.reportOutage(failure);
-                        } else {
-                            to.onRejected(failure);
-                        }
-                    });
+            link.write(sent, sent.task == null ? 0 : sent.task.length, millis).whenComplete((granted, failure) -> {
+                if (failure == null) {
+                    written(granted, now, millis);
+                } else if (SpaceLink.isOutage(failure)) {
+                    notWritten(failure);
+                    link.reportOutage(failure);
+                } else {
+                    to.onRejected(failure);
+                }
+            });
         }
 
         private synchronized void notWritten(Throwable failure) {
@@ -367,6 +372,7 @@ final class SpaceTaskChannel implements TaskChannel {
         @Override
         public void close() {
             open.remove(this);
+            localTasks.delete(entry);
             PendingMatch<?> take;
             PendingMatch<?> reclaim;
             CompletableFuture<SpaceLease> request;

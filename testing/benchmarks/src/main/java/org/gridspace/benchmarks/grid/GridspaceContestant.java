@@ -18,6 +18,7 @@ import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.tracker.authority.CertificateAuthority;
 import org.gridspace.vocabulary.HostPort;
+import org.gridspace.worker.JitOptions;
 
 /** Starts Gridspace grids, and the programs that submit tasks to them, for the task benchmarks. */
 final class GridspaceContestant implements Contestant {
@@ -135,6 +136,9 @@ final class GridspaceContestant implements Contestant {
             if (value != null) {
                 options.add("-D" + name + "=" + value);
             }
+        }
+        if (WORKERS.contains(member)) {
+            options.addAll(JitOptions.WORKER);
         }
         return new Command(JavaCommand.service(options.toArray(String[]::new)).run(GridspaceService.class, arguments));
     }

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.worker.JitOptions;
 
 /**
  * Builds a command line for the Java installation that runs this process. All benchmark processes use the same garbage
@@ -19,9 +20,6 @@ import java.util.stream.Stream;
  * @param classPath the jars and directories on the class path
  */
 public record JavaCommand(List<String> options, List<String> classPath) {
-    /** The same options as in the launcher script. */
-    public static final List<String> SERVICE_COMPILER_OPTIONS =
-            List.of("-XX:FreqInlineSize=60", "-XX:InlineSmallCode=500");
 
     private static final List<String> COMMON = List.of(collector(), "-XX:-UsePerfData", "-XX:MetaspaceSize=64m");
 
@@ -51,10 +49,9 @@ public record JavaCommand(List<String> options, List<String> classPath) {
                 Stream.concat(Stream.of(options), inheritedOptions().stream()).toList(), ownClassPath());
     }
 
-    /** Like {@link #own}, with the compiler options that the launcher gives to a Gridspace host or worker. */
+    /** Like {@link #own}, with the compiler options that the launcher gives to a Gridspace host. */
     public static JavaCommand service(String... options) {
-        return own(Stream.concat(Stream.of(options), SERVICE_COMPILER_OPTIONS.stream())
-                .toArray(String[]::new));
+        return own(Stream.concat(Stream.of(options), JitOptions.HOST.stream()).toArray(String[]::new));
     }
 
     /**

@@ -275,8 +275,8 @@ final class ProcessMemory {
     /** Returns the text of a small file, with a line break before each line. */
     private static String lines(Path file) throws IOException {
         try (var in = new BufferedInputStream(Files.newInputStream(file))) { // a setting must be read in one call
-    return "\n" + new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
-}
+            return "\n" + new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+        }
     }
 
     private static BufferedReader reader(Path file) throws IOException {
