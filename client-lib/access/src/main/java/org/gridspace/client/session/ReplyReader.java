@@ -307,14 +307,14 @@ final class ReplyReader {
                 present.stopReading();
             }
         }
+        Thread next;
         synchronized (this) {
             waiting.remove(me);
             longPollers.remove(me);
             asleep.remove(me);
-            if (holder == me) {
-                passTurn();
-            }
+            next = holder == me ? chooseHolder() : null;
         }
+        unpark(next); // outside the monitor, which the woken thread needs at once
     }
 
     /**
@@ -322,6 +322,11 @@ final class ReplyReader {
      * monitor.
      */
     private void passTurn() {
+        unpark(chooseHolder());
+    }
+
+    /** Like {@link #passTurn}, but returns the thread that the caller must wake, or null if there is none. */
+    private @Nullable Thread chooseHolder() {
         Thread next = null;
         if (connection != null) {
             holder = null; // clear before the check: a submitter reads the holder after adding its request
@@ -332,10 +337,14 @@ final class ReplyReader {
         if (next == null && !asleep.isEmpty()) {
             Thread first = asleep.iterator().next();
             asleep.remove(first);
-            environment.unpark(first);
+            return first;
         }
-        if (next != null && next != Thread.currentThread()) {
-            environment.unpark(next);
+        return next == Thread.currentThread() ? null : next;
+    }
+
+    private void unpark(@Nullable Thread thread) {
+        if (thread != null) {
+            environment.unpark(thread);
         }
     }
 
