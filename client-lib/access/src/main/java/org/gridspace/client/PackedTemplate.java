@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,11 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
     }
 
     private static long conditionBytes(List<Condition> conditions) {
-        return conditions.stream().mapToLong(one -> one.value().length + 16L).sum();
+        long bytes = 0;
+        for (Condition condition : conditions) {
+            bytes += condition.value().length + 16L;
+        }
+        return bytes;
     }
 
     private long bytes() {
@@ -71,14 +76,19 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
 
     static List<Template> numbered(
             Collection<PackedTemplate> templates, Map<EntryType, Integer> typeIds, Session session) {
-        return templates.stream()
-                .map(template ->
-                        template.numbered(typeIds.getOrDefault(template.entry().type(), 0), session))
-                .toList();
+        var numbered = new ArrayList<Template>(templates.size());
+        for (PackedTemplate template : templates) {
+            numbered.add(template.numbered(typeIds.getOrDefault(template.entry().type(), 0), session));
+        }
+        return numbered;
     }
 
     static List<EntryType> types(Collection<PackedTemplate> templates) {
-        return templates.stream().map(template -> template.entry().type()).toList();
+        var types = new ArrayList<EntryType>(templates.size());
+        for (PackedTemplate template : templates) {
+            types.add(template.entry().type());
+        }
+        return types;
     }
 
     static List<PackedTemplate> checked(Collection<PackedTemplate> templates) {
@@ -89,7 +99,10 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
             throw new IllegalArgumentException(
                     "got " + templates.size() + " templates; one call accepts at most " + RequestLimits.TEMPLATES);
         }
-        long bytes = templates.stream().mapToLong(PackedTemplate::bytes).sum();
+        long bytes = 0;
+        for (PackedTemplate template : templates) {
+            bytes += template.bytes();
+        }
         if (bytes > MAX_REQUEST_BYTES) {
             throw new IllegalArgumentException(
                     "the templates total " + bytes + " bytes; one call accepts at most " + MAX_REQUEST_BYTES);

@@ -279,17 +279,15 @@ public final class EntryCodec {
         for (int i = 0; i < plan.fieldCount(); i++) {
             int start = PackedFields.valueStart(bytes, at);
             at = PackedFields.next(bytes, at);
-            plan.set(entry, i, null);
             try {
-                if (start >= 0) {
-                    plan.set(entry, i, in.readField(start, at));
-                }
-            } catch (UnreadableValue e) {
+                plan.set(entry, i, start < 0 ? null : in.readField(start, at));
+            } catch (UnreadableValue | IllegalArgumentException e) {
+                plan.set(entry, i, null); // the constructor may have initialized the field
                 unusable.add(plan.fieldName(i));
-                failures.add(e.reported());
-            } catch (IllegalArgumentException e) {
-                unusable.add(plan.fieldName(i));
-                failures.add(new UnreadableValue("the value does not match the declared type of the field", e));
+                failures.add(
+                        e instanceof UnreadableValue unreadable
+                                ? unreadable.reported()
+                                : new UnreadableValue("the value does not match the declared type of the field", e));
             }
         }
         if (!unusable.isEmpty()) {

@@ -222,6 +222,7 @@ final class ValueReader extends Input {
         return count;
     }
 
+    @SuppressWarnings("deprecation") // the bytes are ASCII, and this constructor does not select a decoder
     String text() throws UnreadableValue {
         byte[] bytes = buffer;
         int start = position;
@@ -231,7 +232,7 @@ final class ValueReader extends Input {
         }
         if (at < limit && bytes[at] == 0) {
             position = at + 1;
-            return new String(bytes, start, at - start, StandardCharsets.ISO_8859_1);
+            return new String(bytes, 0, start, at - start);
         }
         return anyText(start, at);
     }

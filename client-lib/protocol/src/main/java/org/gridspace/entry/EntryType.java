@@ -4,6 +4,7 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes an entry class by its class and field names, so that a space can use it without loading it. Each class in
@@ -184,6 +185,17 @@ public record EntryType(List<Level> levels) implements Serializable {
             }
         }
         return true;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other || other instanceof EntryType that && levels.equals(that.levels);
+    }
+
+    /** Hashes only the class name, because clients look up a type for every entry. */
+    @Override
+    public int hashCode() {
+        return className().hashCode();
     }
 
     private static void requireName(String name) {

@@ -75,15 +75,22 @@ public abstract class ByteReader<E extends IOException> {
     private long longerNumber() throws E {
         long value = 0;
         int shift = 0;
+        int at = position;
         int b;
         do {
-            b = u8();
+            if (at >= end) {
+                position = at;
+                throw malformed("unexpected end of input");
+            }
+            b = bytes[at++] & 0xff;
             if (shift == 63 && b > 1) {
+                position = at;
                 throw malformed("a number has more than 64 bits");
             }
             value |= (long) (b & 0x7f) << shift;
             shift += 7;
         } while (b > 0x7f);
+        position = at;
         if (b == 0 && shift > 7) {
             throw malformed("a number is not in its shortest form");
         }

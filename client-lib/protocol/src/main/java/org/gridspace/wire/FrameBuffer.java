@@ -58,7 +58,7 @@ public final class FrameBuffer {
         if (size() < LENGTH_BYTES) {
             return null;
         }
-        int length = ByteBuffer.wrap(bytes, start, LENGTH_BYTES).getInt();
+        int length = nextLength();
         if (length <= 0 || length > maxLength) {
             throw new WireFormatException("invalid frame size of " + Integer.toUnsignedString(length)
                     + " bytes; the allowed range is 1 to " + maxLength);
@@ -77,7 +77,10 @@ public final class FrameBuffer {
     public int nextLength() {
         return size() < LENGTH_BYTES
                 ? 0
-                : ByteBuffer.wrap(bytes, start, LENGTH_BYTES).getInt();
+                : bytes[start] << 24
+                        | (bytes[start + 1] & 0xff) << 16
+                        | (bytes[start + 2] & 0xff) << 8
+                        | bytes[start + 3] & 0xff;
     }
 
     /** Returns the first bytes of the next frame without consuming them; null if they have not arrived. */

@@ -71,14 +71,15 @@ final class ReplyDispatcher {
                 return null; // all requests were resent on the new connection, and only its replies count
             }
             for (Reply reply : replies) {
-                PendingRequest request = requests.get(reply.sequence());
+                long sequence = reply.sequence();
+                PendingRequest request = requests.get(sequence);
                 if (reply instanceof Reply.Farewell farewell) {
                     return SessionLoop.farewell(farewell);
                 } else if (reply instanceof Reply.Places places) {
                     session.addresses().learn(places.places());
                 } else if (reply instanceof Reply.Version version) {
                     session.setVersion(version.version());
-                } else if (reply.sequence() == Session.OPENING) {
+                } else if (sequence == Session.OPENING) {
                     session.closeConfirmed();
                 } else if (request != null) { // null means that a resent request was answered twice
                     if (session.isOn(from)) {
@@ -123,10 +124,12 @@ final class ReplyDispatcher {
     }
 
     private boolean knowsTypes(List<FoundEntry> entries) {
+        int checked = -1;
         for (FoundEntry entry : entries) {
-            if (session.types().known(entry.typeId()) == null) {
+            if (entry.typeId() != checked && session.types().known(entry.typeId()) == null) {
                 return false;
             }
+            checked = entry.typeId();
         }
         return true;
     }

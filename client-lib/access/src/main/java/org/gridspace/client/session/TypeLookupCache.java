@@ -1,13 +1,13 @@
 package org.gridspace.client.session;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -78,8 +78,8 @@ public final class TypeLookupCache<K, V> {
     /** Like {@link #with}, but for several keys. The keys may contain duplicates. */
     public void withAll(Collection<K> keys, Consumer<Map<K, V>> onSuccess, Consumer<Exception> onFailure) {
         Map<K, V> values = new HashMap<>();
-        Deque<K> unknown = new ArrayDeque<>();
-        for (K key : new LinkedHashSet<>(keys)) {
+        Set<K> unknown = new LinkedHashSet<>();
+        for (K key : keys) {
             V value = known.get(key);
             if (value == null) {
                 unknown.add(key);
@@ -87,12 +87,12 @@ public final class TypeLookupCache<K, V> {
                 values.put(key, value);
             }
         }
-        withRest(unknown, values, onSuccess, onFailure);
+        withRest(unknown.iterator(), values, onSuccess, onFailure);
     }
 
     private void withRest(
-            Deque<K> unknown, Map<K, V> values, Consumer<Map<K, V>> onSuccess, Consumer<Exception> onFailure) {
-        K next = unknown.poll();
+            Iterator<K> unknown, Map<K, V> values, Consumer<Map<K, V>> onSuccess, Consumer<Exception> onFailure) {
+        K next = unknown.hasNext() ? unknown.next() : null;
         if (next == null) {
             onSuccess.accept(values);
         } else {
