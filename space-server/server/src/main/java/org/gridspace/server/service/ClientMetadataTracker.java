@@ -59,7 +59,8 @@ final class ClientMetadataTracker {
 
     /** Records the transaction, if any, that an applied command used. */
     void applied(Command command, long nowMillis, SpaceEngine engine) {
-        if (command instanceof Command.OfSession numbered
+        if (engine.transactionCount() > 0 // cheaper than the test against an interface
+                && command instanceof Command.OfSession numbered
                 && numbered.request().asked() instanceof Operation.Transactional under
                 && under.transaction() != 0) {
             act(under.transaction(), command.session(), nowMillis, engine);

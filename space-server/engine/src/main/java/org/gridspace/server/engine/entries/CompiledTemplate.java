@@ -183,11 +183,11 @@ public record CompiledTemplate(
     public boolean matches(byte[] entry) {
         int mine = 0;
         int its = 0;
-        while (mine < fields.length) {
+        int end = mask == 0 && fields.length <= MASKED_FIELDS ? 0 : fields.length; // 0 if no field is set
+        while (mine < end) {
             int myNext = PackedFields.next(fields, mine);
             int itsNext = PackedFields.next(entry, its);
-            if (PackedFields.valueStart(fields, mine) >= 0
-                    && !Arrays.equals(fields, mine, myNext, entry, its, itsNext)) {
+            if (fields[mine] != 0 && !Arrays.equals(fields, mine, myNext, entry, its, itsNext)) {
                 return false;
             }
             mine = myNext;

@@ -34,7 +34,7 @@ public final class EntryTable implements DeadlineQueue.DeadlineSource {
     private static final int BLOCK = 1 << BLOCK_BITS;
     private static final int STEP = BLOCK + 1; // odd, so that probing reaches every bucket
     private static final int STEP_INVERSE = 0xf0f0f0f1; // modulo any power of 2
-    private static final int MIN_CAPACITY = 64;
+    private static final int MIN_CAPACITY = 512; // a queue of a few hundred entries fills and empties without a resize
     private static final long GOLDEN = 0x9e3779b97f4a7c15L;
 
     private final QuotaUsage parties = new QuotaUsage();
@@ -42,7 +42,8 @@ public final class EntryTable implements DeadlineQueue.DeadlineSource {
     private byte[] @Nullable [][] fieldPages = {};
     private int used;
     private int firstFree = NO_ROW;
-    private int lastFound; // an entry is usually looked up several times in a row
+    private long lastId; // an entry is usually looked up several times in a row
+    private int lastRow = NO_ROW; // the result of looking up lastId
 
     private long[] buckets = {}; // low 32 bits of the entry ID, then row + 1; 0 if empty
     private int capacity;
@@ -106,7 +107,8 @@ public final class EntryTable implements DeadlineQueue.DeadlineSource {
         page[at + KIND] = (long) typeId << 8 | NO_SET;
         fieldPages[row >>> PAGE_BITS][row & PAGE - 1] = entryFields;
         buckets[emptyBucketFor((int) id)] = id << Integer.SIZE | 1 + row;
-        lastFound = row;
+        lastId = id;
+        lastRow = row;
         size++;
         fieldBytes += entryFields.length;
         expiring += expiresAtMillis == SpaceTime.NEVER ? 0 : 1;
@@ -120,6 +122,8 @@ public final class EntryTable implements DeadlineQueue.DeadlineSource {
         int bytes = fields(id).length;
         fieldBytes -= bytes;
         int row = (int) buckets[bucket] - 1;
+        lastId = id;
+        lastRow = NO_ROW;
         long[] page = writablePage(row);
         int at = at(row);
         expiring -= page[at + EXPIRY] == SpaceTime.NEVER ? 0 : 1;
@@ -267,15 +271,14 @@ public final class EntryTable implements DeadlineQueue.DeadlineSource {
     }
 
     private int row(long id) {
-        if (get(lastFound, ID) == id && id != 0) {
-            return lastFound;
-        }
+        return id == lastId ? lastRow : lookUp(id);
+    }
+
+    private int lookUp(long id) {
         int bucket = find(id);
-        if (bucket < 0) {
-            return NO_ROW;
-        }
-        lastFound = (int) buckets[bucket] - 1;
-        return lastFound;
+        lastId = id;
+        lastRow = bucket < 0 ? NO_ROW : (int) buckets[bucket] - 1;
+        return lastRow;
     }
 
     private long get(int row, int column) {
@@ -326,7 +329,8 @@ public final class EntryTable implements DeadlineQueue.DeadlineSource {
         Arrays.fill(fieldPages[kept - 1], to & PAGE - 1, PAGE, null);
         used = to;
         firstFree = NO_ROW;
-        lastFound = 0;
+        lastId = 0;
+        lastRow = NO_ROW;
     }
 
     private int find(long id) {

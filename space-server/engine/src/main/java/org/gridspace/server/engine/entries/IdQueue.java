@@ -48,6 +48,8 @@ public final class IdQueue {
         }
         if (size > 0 && at(size - 1) == id) {
             size--; // repeatedly taking the newest entry leaves no stale IDs
+        } else if (size > 0 && ring[head] == id) {
+            dropHead();
         }
         if (size > MIN_SIZE_TO_COMPACT && size / 2 > live) {
             compact(present);
@@ -80,9 +82,7 @@ public final class IdQueue {
             return -1;
         }
         while (size > 0 && !present.test(ring[head])) {
-            head = head + 1 & ring.length - 1;
-            size--;
-            hint--;
+            dropHead();
         }
         long inRing = nextInRing(after, present);
         long back = nextReturned(after);
@@ -106,6 +106,12 @@ public final class IdQueue {
         return returned != null && returned.firstLong() < before
                 ? Math.max(inRing, returned.headSet(before).lastLong())
                 : inRing;
+    }
+
+    private void dropHead() {
+        head = head + 1 & ring.length - 1;
+        size--;
+        hint--;
     }
 
     private long nextInRing(long after, LongPredicate present) {

@@ -38,6 +38,7 @@ public final class IndexedEntrySet {
     private final FieldHash hash;
     private final AddedEntryFeed arrivals;
     private final LongPredicate present;
+    private final List<IdQueue> scanned = new ArrayList<>(); // reused, because a batch scans once for each entry
     private long queryCount;
 
     IndexedEntrySet(int part, EntryTable entries, TypeTree types, FieldHash hash, AddedEntryFeed arrivals) {
@@ -47,12 +48,12 @@ public final class IndexedEntrySet {
         this.types = types;
         this.hash = hash;
         this.arrivals = arrivals;
-        this.present = id -> entries.entrySet(id) == mark;
+        this.present = this::contains;
     }
 
     /** Returns whether the entry is in this set. */
     public boolean contains(long id) {
-        return present.test(id);
+        return entries.entrySet(id) == mark;
     }
 
     /** Adds an entry, which must be in the entry table and in neither set. Its ID determines its position. */
@@ -246,10 +247,10 @@ public final class IndexedEntrySet {
     }
 
     private long nextByScan(CompiledTemplate pattern, long after, LongPredicate acceptable) {
-        var queues = new ArrayList<IdQueue>(1);
-        collect(pattern.type(), pattern.skipsJobEntries(), queues);
+        scanned.clear();
+        collect(pattern.type(), pattern.skipsJobEntries(), scanned);
         long id = after;
-        while ((id = next(queues, id)) >= 0) {
+        while ((id = next(scanned, id)) >= 0) {
             if (pattern.matches(entries.fields(id)) && acceptable.test(id)) {
                 return id;
             }
@@ -292,8 +293,8 @@ public final class IndexedEntrySet {
 
     private long next(List<IdQueue> queues, long after) {
         long lowest = -1;
-        for (IdQueue queue : queues) {
-            long id = queue.next(after, present);
+        for (int i = 0; i < queues.size(); i++) {
+            long id = queues.get(i).next(after, present);
             if (id >= 0 && (lowest < 0 || id < lowest)) {
                 lowest = id;
             }

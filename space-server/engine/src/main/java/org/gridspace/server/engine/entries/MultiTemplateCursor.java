@@ -14,6 +14,7 @@ public final class MultiTemplateCursor {
     private final @Nullable EntryLockOwner transaction;
     private final PriorityQueue<MatchCursor> searches =
             new PriorityQueue<>(Comparator.comparingLong(MatchCursor::current));
+    private @Nullable MatchCursor previous;
     private long last;
 
     /** Creates a cursor. See {@link TemplateCursor} for the parameters. */
@@ -35,16 +36,24 @@ public final class MultiTemplateCursor {
     /** Returns the next match that still exists, or -1 if there is none. */
     public long next() {
         MatchCursor first;
-        while ((first = searches.poll()) != null) {
+        while ((first = nextSearch()) != null) {
             long id = first.current();
-            first.advance();
-            push(first);
             if (id != last && isStillAvailable(id)) {
                 last = id;
                 return id;
             }
         }
         return -1;
+    }
+
+    /** Advances the previous search only now, so that a full batch causes no search for one more entry. */
+    private @Nullable MatchCursor nextSearch() {
+        if (previous != null) {
+            previous.advance();
+            push(previous);
+        }
+        previous = searches.poll();
+        return previous;
     }
 
     private boolean isStillAvailable(long id) {

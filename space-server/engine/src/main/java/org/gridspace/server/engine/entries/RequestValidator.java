@@ -142,7 +142,9 @@ public final class RequestValidator {
     /** Compiles templates that have passed validation. */
     public List<CompiledTemplate> patterns(List<Template> templates) {
         var patterns = new ArrayList<CompiledTemplate>(templates.size());
-        templates.forEach(template -> patterns.add(pattern(template)));
+        for (int i = 0; i < templates.size(); i++) {
+            patterns.add(pattern(templates.get(i)));
+        }
         return patterns;
     }
 

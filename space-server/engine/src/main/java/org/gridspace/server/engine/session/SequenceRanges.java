@@ -31,6 +31,9 @@ final class SequenceRanges {
     }
 
     boolean contains(long sequence) {
+        if (ends.isEmpty()) {
+            return false;
+        }
         Long2LongSortedMap upTo = ends.headMap(sequence + 1);
         return !upTo.isEmpty() && upTo.get(upTo.lastLongKey()) >= sequence;
     }

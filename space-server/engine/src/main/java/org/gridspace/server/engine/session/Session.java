@@ -183,7 +183,7 @@ public final class Session {
 
     /** Returns the stored outcome of a request, or null if there is none. */
     public @Nullable Outcome receipt(long sequence) {
-        Receipt receipt = receipts.get(sequence);
+        Receipt receipt = receipts.isEmpty() || sequence > receipts.lastLongKey() ? null : receipts.get(sequence);
         return receipt == null ? null : receipt.outcome();
     }
 
