@@ -1,5 +1,8 @@
 package org.gridspace.code;
 
+import java.util.Arrays;
+import java.util.ArrayList;
+import java.io.OutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,20 +26,32 @@ final class TaskBody {
     private TaskWriteHooks hooks;
 
     /** Null if the body is too large for an entry. */
-    private byte @Nullable [] bytes;
+    private @Nullable List<byte[]> pieces;
 
-    /** Collects a body that fits into an entry, and discards a larger one. */
-    private static final class BoundedOutput extends ByteArrayOutputStream {
-        private boolean isExceeded;
+/** Keeps what is written in pieces, so that a large task is copied only once more. Drops it all if it is large enough for a blob. */
+private static final class BoundedOutput extends OutputStream {
+    private final List<byte[]> pieces = new ArrayList<>();
+    private long count;
 
-        @Override
-        public synchronized void write(byte[] from, int offset, int length) {
-            isExceeded |= count + length >= BlobStore.MIN_BLOB_BYTES;
-            if (!isExceeded) {
-                super.write(from, offset, length);
-            }
+    @Override
+    public void write(int one) {
+        write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] from, int offset, int length) {
+        count += length;
+        if (isExceeded()) {
+            pieces.clear();
+        } else {
+            pieces.add(Arrays.copyOfRange(from, offset, offset + length));
         }
     }
+
+    boolean isExceeded() {
+        return count >= BlobStore.MIN_BLOB_BYTES;
+    }
+}
 
     /**
      * Serializes a task, and stores its large values.
@@ -88,7 +103,7 @@ final class TaskBody {
         } catch (IOException e) {
             throw unsendable(e);
         }
-        bytes = out.isExceeded ? null : out.toByteArray();
+        pieces = out.isExceeded() ? null : out.pieces;
     }
 
     /** Serializes the task again with the streams of its random number generators, if it has any. */
@@ -124,15 +139,12 @@ final class TaskBody {
     }
 
     /** Returns the whole task. A body that is too large for an entry is stored as a blob, if the space allows it. */
-    TaskEnvelope toEnvelope(byte[] environment, byte[] constant) {
-        if (bytes != null) {
-            return new TaskEnvelope(environment, constant, bytes, false);
-        }
+    byte[] toEnvelope(byte[] environment, byte[] constant) { if (pieces != null) { return TaskEnvelope.encode(environment, constant, pieces, false); }
         String name = blobs.store(out -> ObjectGraph.write(root, out, newHooks.get()));
         try {
             byte[] body =
                     name == null ? ObjectGraph.write(root, newHooks.get()) : name.getBytes(StandardCharsets.UTF_8);
-            return new TaskEnvelope(environment, constant, body, name != null);
+            return new TaskEnvelope(environment, constant, body, name != null).toByteArray();
         } catch (IOException e) {
             throw unsendable(e);
         }

@@ -195,7 +195,7 @@ public final class TaskPacker {
                 graph.retainPublishedValues();
                 body.assignStreams(streams);
                 byte[] bytes =
-                        body.toEnvelope(settings.encoded(), values.constant()).toByteArray();
+                        body.toEnvelope(settings.encoded(), values.constant());
                 return new PackedTask(
                         bytes,
                         jar,
