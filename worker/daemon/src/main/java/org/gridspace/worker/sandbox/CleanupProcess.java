@@ -158,7 +158,7 @@ final class CleanupProcess implements AutoCloseable {
     }
 
     /**
-     * Tells the cleanup process to kill the remaining processes, delete the directory and exit. This takes about 100
+     * Tells the cleanup process to kill the remaining processes, delete the directory and exit. This takes about 50
      * ms.
      */
     @Override

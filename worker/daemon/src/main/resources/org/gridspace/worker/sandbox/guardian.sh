@@ -36,7 +36,7 @@ sweep() {
       kill -9 "${pid%/*}" 2> /dev/null
       quiet=0
     done
-    sleep 0.03 2> /dev/null || sleep 1
+    [ "$quiet" -ge "$2" ] || sleep 0.03 2> /dev/null || sleep 1
   done
 }
 
