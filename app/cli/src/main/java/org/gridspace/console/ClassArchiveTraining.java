@@ -7,6 +7,7 @@ import java.io.PipedWriter;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -20,11 +21,22 @@ import org.gridspace.grid.GridExecutor;
 /**
  * Loads the classes that typical commands need. The build stores these classes in a class data sharing archive, which
  * speeds up startup ({@code packaging/share-classes.sh}). Runs a tracker, a durable space, a worker, an embedded grid,
- * jobs and some short commands in one JVM, on loopback.
+ * jobs, a source file and some short commands in one JVM, on loopback.
  */
 public final class ClassArchiveTraining {
     private static final String SPACE = "training";
     private static final long TIMEOUT_SECONDS = 120;
+    private static final String PROGRAM = """
+            import org.gridspace.grid.*;
+
+            class Training {
+                public static void main(String[] args) throws Exception {
+                    try (Grid grid = Grid.connect(args[0]); GridExecutor job = grid.executor("program")) {
+                        job.submit(() -> "in " + args[0]).get();
+                    }
+                }
+            }
+            """;
 
     private final PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
 
@@ -63,6 +75,8 @@ public final class ClassArchiveTraining {
                 GridExecutor job = grid.executor(SPACE)) {
             List<String> result = job.submit(() -> List.of(SPACE)).get();
             command(withTracker(tracker, "jobs"));
+            Path program = Files.writeString(data.resolveSibling("Training.java"), PROGRAM);
+            command("run", program.toString(), uri + "/" + SPACE);
             return result;
         }
     }

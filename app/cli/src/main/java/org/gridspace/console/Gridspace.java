@@ -49,6 +49,7 @@ import org.gridspace.console.command.WorkerCommand;
 import org.gridspace.console.command.WorkersCommand;
 import org.gridspace.console.command.WriteCommand;
 import org.gridspace.console.each.EachRun;
+import org.gridspace.console.logging.DeferredLog4j;
 import org.gridspace.console.node.NodeAdminChannel;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.FailureReport;
@@ -56,6 +57,7 @@ import org.gridspace.failure.DeathCertificate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
@@ -106,6 +108,9 @@ public final class Gridspace implements Runnable {
 
     /** Runs the command given by {@code args} and exits the process with the command's exit code. */
     public static void main(String[] args) {
+        if (args.length > 0 && args[0].equals(RUN)) {
+            DeferredLog4j.install();
+        }
         configureLibraries();
         if (System.getProperty(CLIENT_NAME) == null && args.length > 0) {
             System.setProperty(CLIENT_NAME, "gridspace-" + args[0]);
@@ -153,7 +158,7 @@ public final class Gridspace implements Runnable {
     }
 
     /**
-     * Builds the command model. If {@code first} names a command, the other commands in {@link #COMMANDS} are left out.
+     * Builds the command model. If {@code first} names a command, the other commands are left out.
      */
     static CommandLine commandLine(String first) {
         var root = new CommandLine(new Gridspace());
@@ -162,8 +167,10 @@ public final class Gridspace implements Runnable {
                 root.addSubcommand(name, prepared(command.get()));
             }
         });
-        root.addSubcommand(new CompletionCommand());
-        root.addSubcommand(new HelpCommand());
+        if (!COMMANDS.containsKey(first)) {
+            root.addSubcommand(new CompletionCommand());
+            root.addSubcommand(new HelpCommand());
+        }
         GroupedCommandList.install(root);
         return root;
     }
@@ -172,7 +179,11 @@ public final class Gridspace implements Runnable {
         var line = new CommandLine(command);
         if (command instanceof ExampleRunningCommand examples) {
             line.setUnmatchedOptionsArePositionalParams(true);
-            line.getCommandSpec().usageMessage().footerHeading("%nExamples:%n").footer(examples.examples());
+            UsageMessageSpec usage = line.getCommandSpec().usageMessage().footerHeading("%nExamples:%n");
+            line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> {
+                usage.footer(examples.examples()); // loads every example, so it waits until the help is shown
+                return help.footer();
+            });
         }
         if (command instanceof EachCommand) {
             line.setStopAtPositional(true)

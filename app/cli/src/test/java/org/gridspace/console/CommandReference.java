@@ -143,6 +143,7 @@ final class CommandReference {
 
     /** Renders the command's footer, or a link if {@code printed} has an earlier command with the same footer. */
     private static String footer(CommandSpec command, Map<String, CommandSpec> printed) {
+        command.commandLine().getUsageMessage(); // the list of examples is created when it is first shown
         if (command.usageMessage().footer().length == 0) {
             return "";
         }

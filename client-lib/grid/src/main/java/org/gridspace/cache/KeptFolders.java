@@ -16,7 +16,7 @@ import org.gridspace.disk.PrivateFiles;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.task.file.FileSaver;
 
-/** Creates, measures and deletes the folders in which results and failures are kept. Other programs may do so at the same time. Stateless. */
+/** Creates, measures and deletes the folders in which results, failures and compiled programs are kept. Other programs may do so at the same time. Stateless. */
 public final class KeptFolders {
     /** A folder, the size of its files, and the last time at which it was changed or marked as used. */
     public record Usage(Path folder, long bytes, Instant used) {}
@@ -24,7 +24,7 @@ public final class KeptFolders {
     private KeptFolders() {}
 
     /** Creates a private folder. Refuses one that others can write to, because its content is deserialized and run. */
-    static Path createPrivate(Path folder) throws IOException {
+    public static Path createPrivate(Path folder) throws IOException {
         return requirePrivate(PrivateFiles.createDirectory(folder));
     }
 
@@ -40,7 +40,7 @@ public final class KeptFolders {
     }
 
     /** Returns the sorted folders in a folder, or none if it cannot be read. */
-    static List<Path> in(Path parent) {
+    public static List<Path> in(Path parent) {
         return Stream.of(Objects.requireNonNullElse(parent.toFile().listFiles(), new File[0]))
                 .map(File::toPath)
                 .filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS))
@@ -65,7 +65,7 @@ public final class KeptFolders {
      *
      * @param isSpared recognizes the folders that stay in any case
      */
-    static long trim(List<Path> folders, long maxBytes, Predicate<Path> isSpared) {
+    public static long trim(List<Path> folders, long maxBytes, Predicate<Path> isSpared) {
         List<Usage> all = folders.stream()
                 .map(KeptFolders::usageOf)
                 .sorted(Comparator.comparing(Usage::used))

@@ -16,7 +16,7 @@ import java.util.jar.Manifest;
  * Reads and caches the {@code Class-Path} attribute of jar manifests. A jar is read again only if its size or
  * modification time changes. Thread-safe.
  */
-final class ManifestClassPathCache {
+public final class ManifestClassPathCache {
     private static final int MAX_CACHED_JARS = 10_000;
     private static final Map<Path, CacheEntry> CACHE = new ConcurrentHashMap<>();
 
@@ -29,7 +29,7 @@ final class ManifestClassPathCache {
      *
      * @throws IOException if the file is not a jar
      */
-    static List<String> in(Path jar) throws IOException {
+    public static List<String> in(Path jar) throws IOException {
         BasicFileAttributes now = Files.readAttributes(jar, BasicFileAttributes.class);
         CacheEntry last = CACHE.get(jar);
         if (last != null && last.time().equals(now.lastModifiedTime()) && last.size() == now.size()) {

@@ -1,10 +1,10 @@
 package org.gridspace.console.command;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.server.chunk.ChunkDirectory;
@@ -18,7 +18,7 @@ import org.gridspace.server.chunk.ChunkDirectory;
  * @param <T> the type of the resource
  */
 final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
-    private static final Logger LOG = LogManager.getLogger(CloseOnShutdown.class);
+    private static final Logger LOG = System.getLogger(CloseOnShutdown.class.getName());
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(4);
 
     private final T resource;
@@ -71,7 +71,7 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException e) {
-                LOG.debug("cannot remove the shutdown hook because the process is already shutting down", e);
+                LOG.log(Level.DEBUG, "cannot remove the shutdown hook because the process is already shutting down", e);
             }
         }
         closeOnce();
@@ -86,7 +86,9 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
         });
         try {
             if (!done.await(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("shutdown did not complete within {} s; exiting anyway", CLOSE_TIMEOUT.toSeconds());
+                LOG.log(
+                        Level.WARNING,
+                        "shutdown did not complete within " + CLOSE_TIMEOUT.toSeconds() + " s; exiting anyway");
                 ChunkDirectory.deleteTemporary();
             }
         } catch (InterruptedException e) {
@@ -109,7 +111,7 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
         try {
             resource.close();
         } catch (Exception e) {
-            LOG.warn("a service failed to close during shutdown; the process exits anyway", e);
+            LOG.log(Level.WARNING, "a service failed to close during shutdown; the process exits anyway", e);
         }
     }
 }

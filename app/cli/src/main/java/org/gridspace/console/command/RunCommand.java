@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Stack;
 import org.gridspace.cache.CacheSettings;
 import org.gridspace.cache.SavedFailure;
+import org.gridspace.console.logging.DeferredLog4j;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.program.UserProgram;
@@ -216,6 +217,9 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
     }
 
     private int run(UserProgram opened, @Nullable Workers workers) throws Exception {
+        if (opened.hasOwnLog4j()) {
+            DeferredLog4j.start(); // before the program's plugins and settings can be mistaken for this process's
+        }
         boolean isNamed = space != null || network.isNamed();
         System.getProperties().putIfAbsent(SavedFailure.PROPERTY, "true");
         if (network.network().insecureNetwork()) {

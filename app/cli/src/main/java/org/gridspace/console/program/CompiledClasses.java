@@ -32,6 +32,11 @@ final class CompiledClasses extends URLStreamHandler {
         files.put("/" + className.replace('.', '/') + ".class", bytes);
     }
 
+    /** Returns the class files by their paths in the virtual directory. The map is not a copy. */
+    Map<String, byte[]> files() {
+        return files;
+    }
+
     /** Returns the URL of the virtual directory that contains the classes. */
     URL baseUrl() {
         try {

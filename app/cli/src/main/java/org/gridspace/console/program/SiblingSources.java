@@ -5,14 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gridspace.code.digest.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the source files next to a program's main source file, using the layout of {@code javac}: one directory per
- * package and one file per class. Immutable.
+ * package and one file per class. Lists each package and reads each file at most once. Confined to one thread.
  */
 final class SiblingSources {
     private static final String ENDING = ".java";
@@ -23,6 +26,21 @@ final class SiblingSources {
     private final Path folder;
     private final String mainPackage;
     private final @Nullable Path root;
+    private final Map<String, List<SourceFileObject>> listed = new TreeMap<>();
+
+    /**
+     * Describes what a compiler has learned about the neighboring sources.
+     *
+     * @param packages the packages that were listed
+     * @param classes the classes whose sources were read
+     * @param digest covers the files of these packages and the text of these sources
+     */
+    record Seen(List<String> packages, List<String> classes, Digest digest) {
+        /** Returns whether a compiler would find the same now. */
+        boolean isCurrent(SourceFile source) throws IOException {
+            return packages.isEmpty() || digest.equals(of(source).digest(packages, classes));
+        }
+    }
 
     private SiblingSources(Path first, Path folder, String mainPackage, @Nullable Path root) {
         this.first = first;
@@ -55,8 +73,39 @@ final class SiblingSources {
         return root == null ? null : root.resolve(packageName.replace('.', '/'));
     }
 
+    /** Returns what has been listed and read so far. */
+    Seen seen() throws IOException {
+        List<String> packages = List.copyOf(listed.keySet());
+        List<String> classes = listed.values().stream()
+                .flatMap(List::stream)
+                .filter(SourceFileObject::isRead)
+                .map(each -> String.valueOf(each.className()))
+                .toList();
+        return new Seen(packages, classes, digest(packages, classes));
+    }
+
+    private Digest digest(List<String> packages, List<String> classes) throws IOException {
+        var digest = new Digest.Builder();
+        for (String packageName : packages) {
+            for (SourceFileObject each : in(packageName)) {
+                digest.add(each.toUri().toString())
+                        .add(classes.contains(String.valueOf(each.className())) ? each.getCharContent(true) : "");
+            }
+        }
+        return digest.build();
+    }
+
     /** Returns all source files of a package. */
     List<SourceFileObject> in(String packageName) throws IOException {
+        List<SourceFileObject> known = listed.get(packageName);
+        if (known == null) {
+            known = list(packageName);
+            listed.put(packageName, known);
+        }
+        return known;
+    }
+
+    private List<SourceFileObject> list(String packageName) throws IOException {
         Path its = folderOf(packageName);
         if (its == null || !Files.isDirectory(its)) {
             return List.of();
@@ -75,11 +124,14 @@ final class SiblingSources {
 
     /** Returns the source file of a class, or null if there is none. */
     @Nullable
-    SourceFileObject of(String className) {
-        int end = className.lastIndexOf('.');
-        String packageName = end < 0 ? "" : className.substring(0, end);
-        Path its = folderOf(packageName);
-        return its == null ? null : source(packageName, its.resolve(className.substring(end + 1) + ENDING));
+    SourceFileObject sourceOf(String className) throws IOException {
+        for (SourceFileObject each : in(className.substring(0, Math.max(0, className.lastIndexOf('.'))))) {
+            if (className.equals(each.className())) {
+                each.getCharContent(true); // counts as read, because the Eclipse compiler opens the file itself
+                return each;
+            }
+        }
+        return null;
     }
 
     private @Nullable SourceFileObject source(String packageName, Path file) {

@@ -54,8 +54,13 @@ final class SourceCompiler {
     private final JavaCompiler compiler;
     private final PrintWriter errors;
 
-    /** The compiled classes and the top-level types of the file, in declaration order. */
-    record Compiled(CompiledClasses classes, List<String> types) {}
+    /**
+     * The result of a compilation.
+     *
+     * @param types the top-level types of the file, in declaration order
+     * @param needsLaterJava whether the file needs a later Java release than it declares
+     */
+    record Compiled(CompiledClasses classes, List<String> types, boolean needsLaterJava) {}
 
     /** Creates an instance that uses {@code compiler} and prints compile errors to {@code errors}. */
     SourceCompiler(JavaCompiler compiler, PrintWriter errors) {
@@ -84,13 +89,7 @@ final class SourceCompiler {
      *
      * @param classPath the class path in the format of {@code java -cp}
      */
-    Compiled compile(SourceFile source, String classPath) {
-        SiblingSources neighbours;
-        try {
-            neighbours = SiblingSources.of(source);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    Compiled compile(SourceFile source, SiblingSources neighbours, String classPath) {
         int running = Runtime.version().feature();
         List<List<String>> targets = new ArrayList<>();
         targets.add(List.of("--release", Integer.toString(source.release())));
@@ -108,19 +107,15 @@ final class SourceCompiler {
             Optional<Compiled> compiled = attempt(source, options, null, new DiagnosticCollector<>());
             compiled = compiled.isPresent() ? compiled : attempt(source, options, neighbours, found);
             if (compiled.isPresent()) {
-                if (!target.equals(targets.get(0)) && ofThisJvm.isEmpty()) {
-                    errors.println("gridspace run: " + source.file() + " needs more than Java " + source.release()
-                            + ", so its tasks need workers with Java " + running + ". To set the version, add a line"
-                            + " such as //JAVA " + running + "+");
-                    errors.flush();
-                }
-                return compiled.get();
+                boolean needsLaterJava = !target.equals(targets.get(0)) && ofThisJvm.isEmpty();
+                return new Compiled(compiled.get().classes(), compiled.get().types(), needsLaterJava);
             }
         }
         throw reportErrors(source, found);
     }
 
-    private static List<String> optionsOfThisJvm() {
+    /** Returns the options of this JVM that are passed to the compiler. */
+    static List<String> optionsOfThisJvm() {
         return ProgramJvm.arguments().stream()
                 .filter(option -> option.equals(JvmArguments.PREVIEW)
                         || MODULE_OPTION.matcher(option).matches())
@@ -201,7 +196,7 @@ final class SourceCompiler {
                     compilerOutput, files, found, options, null, List.of(SourceFileObject.first(source, name)));
             task.setProcessors(List.of(types));
             if (task.call()) {
-                return Optional.of(new Compiled(classes, types.names()));
+                return Optional.of(new Compiled(classes, types.names(), false));
             }
             if (found.getDiagnostics().isEmpty()) {
                 errors.print(compilerOutput);
@@ -260,7 +255,7 @@ final class SourceCompiler {
             }
             return neighbours == null || kind != JavaFileObject.Kind.SOURCE
                     ? null
-                    : neighbours.of(className.replace('/', '.'));
+                    : neighbours.sourceOf(className.replace('/', '.'));
         }
 
         @Override

@@ -38,6 +38,11 @@ final class SourceFileObject extends SimpleJavaFileObject {
         return className;
     }
 
+    /** Returns whether the text has been read from the file. */
+    boolean isRead() {
+        return text != null;
+    }
+
     @Override
     public boolean isNameCompatible(String simpleName, Kind kind) {
         return className == null

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import javax.tools.JavaCompiler;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.examples.Example;
@@ -26,7 +28,7 @@ public final class UserProgram implements AutoCloseable {
     }
 
     /**
-     * Opens a jar with a main class, or compiles a source file, which may declare dependencies. An invalid program or a
+     * Opens a jar with a main class, or compiles a source file unless it is unchanged. The file may declare dependencies. An invalid program or a
      * nonexistent dependency fails the command with exit code 2; an unreachable repository fails it with exit code 4.
      *
      * @param errors receives compiler messages and notices about threads that keep the program running
@@ -36,7 +38,7 @@ public final class UserProgram implements AutoCloseable {
             throw new CommandFailedException(ExitCode.USAGE, "no such file: " + file);
         }
         return file.toString().endsWith(".java")
-                ? compiled(SourceFile.read(file), new SourceCompiler(SourceCompiler.find(), errors), errors)
+                ? compiled(SourceFile.read(file), SourceCompiler::find, CompileCache.ofThisUser(), errors)
                 : ofJar(ProgramJar.open(file), errors);
     }
 
@@ -47,13 +49,25 @@ public final class UserProgram implements AutoCloseable {
         }
     }
 
-    /** Like {@link #open}, but for a source file and with the given compiler. */
-    static UserProgram compiled(SourceFile source, SourceCompiler compiler, PrintWriter errors) {
+    /** Like {@link #open}, but for a source file and with the given compiler and cache. */
+    static UserProgram compiled(
+            SourceFile source, Supplier<JavaCompiler> compiler, CompileCache cache, PrintWriter errors)
+            throws IOException {
         List<Path> libraries = SourceDependencies.of(source);
-        String classPath = libraries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))
-                + File.pathSeparator
-                + System.getProperty("java.class.path");
-        SourceCompiler.Compiled compiled = compiler.compile(source, classPath);
+        String classPath =
+                libraries.stream().map(jar -> jar + File.pathSeparator).collect(Collectors.joining())
+                        + System.getProperty("java.class.path");
+        SourceCompiler.Compiled compiled = cache.get(
+                source,
+                libraries,
+                neighbours -> new SourceCompiler(compiler.get(), errors).compile(source, neighbours, classPath));
+        if (compiled.needsLaterJava()) {
+            int running = Runtime.version().feature();
+            errors.println("gridspace run: " + source.file() + " needs more than Java " + source.release()
+                    + ", so its tasks need workers with Java " + running + ". To set the version, add a line"
+                    + " such as //JAVA " + running + "+");
+            errors.flush();
+        }
         List<URL> places = new ArrayList<>(List.of(compiled.classes().baseUrl()));
         places.addAll(List.of(ClassPathUrls.urls(libraries)));
         String examples = Example.class.getPackageName();
@@ -74,6 +88,11 @@ public final class UserProgram implements AutoCloseable {
     private static UserProgram of(Path file, List<URL> places, List<String> classes, PrintWriter errors) {
         var loader = new ProgramClassLoader(places.toArray(URL[]::new));
         return new UserProgram(loader, MainMethod.find(file, loader, classes), errors);
+    }
+
+    /** Returns whether the program brings its own copy of Log4j. */
+    public boolean hasOwnLog4j() {
+        return loader.findResource("org/apache/logging/log4j/LogManager.class") != null;
     }
 
     /**

@@ -1,6 +1,6 @@
 /**
  * Runs a user's program in this process, as {@code java} would: either a jar, or a source file that is compiled in
- * memory. May import the {@code outcome} package and the lambda weaving classes, but nothing else of the product.
+ * memory. May import the {@code outcome} package and the client library's classes for weaving, digests and files, but nothing else of the product.
  */
 @NullMarked
 package org.gridspace.console.program;

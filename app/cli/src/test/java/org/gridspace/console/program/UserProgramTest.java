@@ -202,7 +202,7 @@ class UserProgramTest {
                         + saying("CommandLine.text()") + " } }\n"
                         + "class CommandLine { static String text() { return \"the program's own picocli\"; } }");
         URL place = new SourceCompiler(SourceCompiler.find(), new PrintWriter(errors))
-                .compile(SourceFile.read(file), "")
+                .compile(SourceFile.read(file), SiblingSources.of(SourceFile.read(file)), "")
                 .classes()
                 .baseUrl();
         try (InputStream in = new URL(place, name + ".class").openStream()) {
@@ -227,7 +227,10 @@ class UserProgramTest {
     private UserProgram compiled(JavaCompiler compiler, String name, String... lines) throws IOException {
         SourceFile source = SourceFile.read(Files.write(folder.resolve(name), List.of(lines)));
         return UserProgram.compiled(
-                source, new SourceCompiler(compiler, new PrintWriter(errors, true)), new PrintWriter(errors, true));
+                source,
+                () -> compiler,
+                new CompileCache(folder.resolve(".cache"), 1 << 20),
+                new PrintWriter(errors, true));
     }
 
     private String saying(String expression) {
