@@ -2,10 +2,12 @@ package org.gridspace.console.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +62,7 @@ class ProgramStartIT {
     void run_verbose_logsDetails() throws Exception {
         program(LOGGING);
 
-        assertThat(run("--verbose")).anyMatch(line -> line.endsWith(" INFO  Test: detail"));
+        assertThat(gridspace("run", "--verbose", "Main.java")).anyMatch(line -> line.endsWith(" INFO  Test: detail"));
     }
 
     @Test
@@ -73,18 +75,38 @@ class ProgramStartIT {
         assertThat(run()).isEmpty();
     }
 
+    @Test
+    void run_jarWithItsOwnLog4j_configuresThatOfTheCommandFirst() throws Exception {
+        program("");
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, folder.resolve("Main.java").toString()))
+                .isZero();
+        try (var jar = new ZipOutputStream(Files.newOutputStream(folder.resolve("own.jar")))) {
+            jar.putNextEntry(new ZipEntry("META-INF/MANIFEST.MF"));
+            jar.write("Manifest-Version: 1.0\nMain-Class: Main\n".getBytes(StandardCharsets.UTF_8));
+            jar.putNextEntry(new ZipEntry("Main.class"));
+            Files.copy(folder.resolve("Main.class"), jar);
+            jar.putNextEntry(new ZipEntry("org/apache/logging/log4j/LogManager.class"));
+        }
+
+        assertThat(gridspace("run", "own.jar")).isEmpty();
+        assertThat(loadedClasses()).anyMatch(line -> line.contains(".XmlConfiguration "));
+    }
+
     private void program(String body) throws Exception {
         Files.writeString(
                 folder.resolve("Main.java"),
                 "class Main { public static void main(String[] args) throws Exception { " + body + " } }");
     }
 
-    /** Runs the program and returns its error output. */
-    private List<String> run(String... options) throws Exception {
+    private List<String> run() throws Exception {
+        return gridspace("run", "Main.java");
+    }
+
+    /** Runs a command and returns its error output. */
+    private List<String> gridspace(String... args) throws Exception {
         List<String> jvmOptions =
                 List.of("-Xlog:class+load:file=classes.log::filecount=0", "-Dio.netty.machineId=02:00:00:00:00:01");
-        String[] args =
-                Stream.concat(Stream.of("run", "Main.java"), Stream.of(options)).toArray(String[]::new);
         try (Launched run = Launched.gridspaceIn(folder, jvmOptions, args)) {
             assertThat(run.awaitExit(Launched.LONGEST)).as("%s", run.err()).isZero();
             return run.err();
