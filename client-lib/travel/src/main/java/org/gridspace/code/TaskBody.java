@@ -1,11 +1,10 @@
 package org.gridspace.code;
 
-import java.util.Arrays;
-import java.util.ArrayList;
-import java.io.OutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -28,30 +27,30 @@ final class TaskBody {
     /** Null if the body is too large for an entry. */
     private @Nullable List<byte[]> pieces;
 
-/** Keeps what is written in pieces, so that a large task is copied only once more. Drops it all if it is large enough for a blob. */
-private static final class BoundedOutput extends OutputStream {
-    private final List<byte[]> pieces = new ArrayList<>();
-    private long count;
+    /** Keeps what is written in pieces, so that a large task is copied only once more. Drops it all if it is large enough for a blob. */
+    private static final class BoundedOutput extends OutputStream {
+        private final List<byte[]> pieces = new ArrayList<>();
+        private long count;
 
-    @Override
-    public void write(int one) {
-        write(new byte[] {(byte) one}, 0, 1);
-    }
+        @Override
+        public void write(int one) {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
 
-    @Override
-    public void write(byte[] from, int offset, int length) {
-        count += length;
-        if (isExceeded()) {
-            pieces.clear();
-        } else {
-            pieces.add(Arrays.copyOfRange(from, offset, offset + length));
+        @Override
+        public void write(byte[] from, int offset, int length) {
+            count += length;
+            if (isExceeded()) {
+                pieces.clear();
+            } else {
+                pieces.add(Arrays.copyOfRange(from, offset, offset + length));
+            }
+        }
+
+        boolean isExceeded() {
+            return count >= BlobStore.MIN_BLOB_BYTES;
         }
     }
-
-    boolean isExceeded() {
-        return count >= BlobStore.MIN_BLOB_BYTES;
-    }
-}
 
     /**
      * Serializes a task, and stores its large values.
@@ -139,7 +138,10 @@ private static final class BoundedOutput extends OutputStream {
     }
 
     /** Returns the whole task. A body that is too large for an entry is stored as a blob, if the space allows it. */
-    byte[] toEnvelope(byte[] environment, byte[] constant) { if (pieces != null) { return TaskEnvelope.encode(environment, constant, pieces, false); }
+    byte[] toEnvelope(byte[] environment, byte[] constant) {
+        if (pieces != null) {
+            return TaskEnvelope.encode(environment, constant, pieces, false);
+        }
         String name = blobs.store(out -> ObjectGraph.write(root, out, newHooks.get()));
         try {
             byte[] body =

@@ -194,8 +194,7 @@ public final class TaskPacker {
                 CodeJar jar = kind.jar(job.files(settings.properties()));
                 graph.retainPublishedValues();
                 body.assignStreams(streams);
-                byte[] bytes =
-                        body.toEnvelope(settings.encoded(), values.constant());
+                byte[] bytes = body.toEnvelope(settings.encoded(), values.constant());
                 return new PackedTask(
                         bytes,
                         jar,

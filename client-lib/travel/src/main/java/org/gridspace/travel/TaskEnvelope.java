@@ -1,8 +1,8 @@
 package org.gridspace.travel;
 
-import java.util.List;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.WriteHooks;
 
@@ -62,20 +62,25 @@ public record TaskEnvelope(byte[] environment, byte[] constant, byte[] body, boo
     /** Encodes the task. */
     public byte[] toByteArray() {
         return encode(environment, constant, List.of(body), isBodyInBlob);
-}
+    }
 
-/** Like {@link #toByteArray}, for a body in several pieces. */
-public static byte[] encode(byte[] environment, byte[] constant, List<byte[]> body, boolean isBodyInBlob) {
-    int length = HEADER_BYTES + environment.length + constant.length;
-    for (byte[] piece : body) {
-        length += piece.length;
+    /** Like {@link #toByteArray}, for a body in several pieces. */
+    public static byte[] encode(byte[] environment, byte[] constant, List<byte[]> body, boolean isBodyInBlob) {
+        int length = HEADER_BYTES + environment.length + constant.length;
+        for (byte[] piece : body) {
+            length += piece.length;
+        }
+        ByteBuffer all = ByteBuffer.allocate(length)
+                .putInt(MAGIC | (isBodyInBlob ? 1 : 0))
+                .putInt(environment.length)
+                .putInt(constant.length)
+                .put(environment)
+                .put(constant);
+        for (byte[] piece : body) {
+            all.put(piece);
+        }
+        return all.array();
     }
-    ByteBuffer all = ByteBuffer.allocate(length).putInt(MAGIC | (isBodyInBlob ? 1 : 0)).putInt(environment.length).putInt(constant.length).put(environment).put(constant);
-    for (byte[] piece : body) {
-        all.put(piece);
-    }
-    return all.array();
-}
 
     /**
      * Decodes the output of {@link #toByteArray}.

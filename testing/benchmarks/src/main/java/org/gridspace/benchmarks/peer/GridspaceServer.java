@@ -24,7 +24,7 @@ public final class GridspaceServer {
     /** Starts the space and returns when it is registered. The space keeps running in the background. */
     public static void main(String[] args) throws IOException, SpaceNameTakenException, InterruptedException {
         System.setProperty("io.netty.leakDetection.level", "disabled"); // as the command does
-TrackerAddress tracker = TrackerAddress.parse(args[0].substring("jini://".length()));
+        TrackerAddress tracker = TrackerAddress.parse(args[0].substring("jini://".length()));
         SpaceHost host = SpaceHost.start(config(GridNetwork.loopback(tracker), args));
         if (!host.awaitRegistered(REGISTRATION_TIMEOUT)) {
             host.close();
