@@ -12,7 +12,6 @@ import org.gridspace.client.Held;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.ScopedSession;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceLease;
 import org.gridspace.client.StandingLock;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobKey;
@@ -59,6 +58,7 @@ final class LeasedTask {
     private final TaskJdk java;
     private final AttemptTimer timer = new AttemptTimer(System.nanoTime());
     private final TaskScope scope = new TaskScope();
+    private final AttemptMarker marker = new AttemptMarker();
     private volatile @Nullable JobDescriptor job; // set by the slot, as is the next field
     private volatile TaskTrust trust = TaskTrust.NONE;
     private @Nullable TaskRunner child; // guarded by this, as are all below
@@ -68,7 +68,6 @@ final class LeasedTask {
     private @Nullable StopReason stop;
     private @Nullable PendingMatch<ControlEntry> watch;
     private @Nullable StandingLock parentLock;
-    private @Nullable CompletableFuture<SpaceLease> attemptLease;
     private long startedAtNanos;
     private boolean running;
     private boolean isAhead; // the runner may be beyond the current task, so the batch cannot be split
@@ -453,26 +452,8 @@ final class LeasedTask {
         });
     }
 
-    /**
-     * Records the entry that shows that the task is running on this worker. The entry is removed on commit, so it
-     * remains only after an attempt that did not finish.
-     */
-    synchronized void setAttemptEntry(CompletableFuture<SpaceLease> entry) {
-        attemptLease = entry;
-    }
-
-    synchronized boolean needsAttemptEntry() {
-        return attemptLease == null;
-    }
-
-    private void removeAttemptEntry() {
-        CompletableFuture<SpaceLease> entry;
-        synchronized (this) {
-            entry = attemptLease;
-        }
-        if (entry != null) {
-            entry.thenAccept(SpaceLease::cancelAsync);
-        }
+    AttemptMarker marker() {
+        return marker;
     }
 
     /** Forgets a failed read so that it is retried. A full space, for example, rejects blocking reads. */
@@ -519,7 +500,7 @@ final class LeasedTask {
         if (results.stream().anyMatch(result -> result.value != null && result.value.length > MAX_SHORT_LEASE_BYTES)) {
             switchToLongestLease();
         }
-        removeAttemptEntry();
+        marker.remove();
         finish();
         OutputForwarder forwarder = outputForwarder();
         List<Entry> writes = new ArrayList<>();

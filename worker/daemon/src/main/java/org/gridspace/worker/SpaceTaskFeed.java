@@ -24,7 +24,6 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.keys.Identity;
-import org.gridspace.task.TaskAttempt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -419,10 +418,8 @@ final class SpaceTaskFeed {
             return;
         }
         ActiveJob job = jobs.known(entry.job);
-        if (job != null && task.needsAttemptEntry()) {
-            TaskAttempt attempt = TaskAttempt.template(entry.job, entry.number);
-            attempt.worker = worker;
-            task.setAttemptEntry(at.write(attempt, job.resultLeaseMillis()));
+        if (job != null) {
+            task.marker().write(at, job, entry.number, worker);
         }
         if (job == null || !job.awaitsFirstCancellation(at, () -> watchEachTaskOf(job, at))) {
             task.watchForCancellation(at);
@@ -432,7 +429,7 @@ final class SpaceTaskFeed {
     private void watchEachTaskOf(ActiveJob job, SpaceClient at) {
         for (LeasedTask task : line.leasedTasks()) {
             boolean isOfJob = task.feed() == this && job.id().equals(task.entry().job);
-            if (isOfJob && !job.isOver() && !task.needsAttemptEntry() && task.isUnwatched()) {
+            if (isOfJob && !job.isOver() && task.marker().wasRequested() && task.isUnwatched()) {
                 task.watchForCancellation(at);
             }
         }

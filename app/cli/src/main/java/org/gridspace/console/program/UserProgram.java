@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
@@ -90,9 +91,12 @@ public final class UserProgram implements AutoCloseable {
         return new UserProgram(loader, MainMethod.find(file, loader, classes), errors);
     }
 
-    /** Returns whether the program brings its own copy of Log4j. */
+    /** Returns whether the program brings its own copy of Log4j, or a configuration for it. */
     public boolean hasOwnLog4j() {
-        return loader.findResource("org/apache/logging/log4j/LogManager.class") != null;
+        Stream<String> configurations = Stream.of("xml", "properties", "json", "jsn", "yaml", "yml")
+                .flatMap(type -> Stream.of("log4j2." + type, "log4j2-test." + type));
+        return Stream.concat(Stream.of("org/apache/logging/log4j/LogManager.class"), configurations)
+                .anyMatch(name -> loader.findResource(name) != null);
     }
 
     /**

@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
-import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.disk.Os;
 import org.gridspace.testkit.SourceCheckout;
+import org.gridspace.worker.JitOptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,8 +62,9 @@ class LauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"space", "worker"})
-    void service_hasTheCompilerOptionsThatTheBenchmarksUse(String command) throws IOException {
-        assertThat(launch(command, java(17), Map.of())).contains(JavaCommand.SERVICE_COMPILER_OPTIONS);
+    void service_hasTheCompilerOptionsThatLocalGridsAndBenchmarksUse(String command) throws IOException {
+        assertThat(launch(command, java(17), Map.of()))
+                .contains(command.equals("worker") ? JitOptions.WORKER : JitOptions.HOST);
     }
 
     @ParameterizedTest

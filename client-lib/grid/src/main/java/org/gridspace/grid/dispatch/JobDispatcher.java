@@ -134,7 +134,11 @@ public final class JobDispatcher {
             return null;
         }
         Runnable resend = localTasks.onResult(ofAttempt);
-        return resend != null ? resend : dispatch.onResult(ofAttempt);
+        if (resend != null) {
+            resend.run();
+            return null;
+        }
+        return dispatch.onResult(ofAttempt);
     }
 
     /** Returns human-readable lines about the workers that have made offers, and about the quorum. */

@@ -46,7 +46,7 @@ final class LocalTasks {
     /**
      * Returns the entry to write for an attempt: the given one, or one whose task is in a file until {@link #delete}.
      *
-     * @param resend sends the task again if a worker cannot read the file
+     * @param resend sends the task again if a worker cannot read the file; does not block
      */
     QueuedTaskEntry store(QueuedTaskEntry entry, Runnable resend) {
         byte[] task = entry.task;

@@ -248,7 +248,7 @@ final class TaskScheduler {
         if (!assignment.isAnswered() && removeAssignment(task, assignment)) {
             selector.recordRecall(assignment.worker(), false);
             if (!task.isOver()) {
-                task.dispatchedTask().addHistory("assigned again after an outage of the space");
+                task.dispatchedTask().addHistory("assigned again, because it did not reach its worker");
                 awaitingWorker.add(task);
             }
         }
