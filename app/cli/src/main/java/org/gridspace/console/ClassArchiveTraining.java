@@ -81,11 +81,17 @@ public final class ClassArchiveTraining {
         }
     }
 
-    /** Runs a job on an embedded grid, whose worker process records an archive of its own when the grid closes. */
-    private List<String> runLocally() throws InterruptedException, ExecutionException {
+    /** Runs a job on an embedded grid, and waits for the archive that its worker process records after the grid has closed. */
+    private void runLocally() throws InterruptedException, ExecutionException {
+        List<ProcessHandle> others = ProcessHandle.current().children().toList();
         try (Grid grid = Grid.local(1);
                 GridExecutor job = grid.executor(SPACE)) {
-            return job.submit(() -> List.of(SPACE)).get();
+            job.submit(() -> List.of(SPACE)).get();
+        }
+        for (ProcessHandle worker : ProcessHandle.current().children().toList()) {
+            if (!others.contains(worker) && worker.info().command().orElse("").matches(".*java(\\.exe)?")) {
+                worker.onExit().get();
+            }
         }
     }
 

@@ -24,6 +24,9 @@ public final class ParentProtocol {
     /** Starts a line with a warning for the user. */
     public static final String NOTICE = "NOTICE ";
 
+    /** The last line of a worker that has stopped its tasks and closed its connections. */
+    public static final String STOPPED = "STOPPED";
+
     private static final String SECRET = "SECRET ";
     private static final String SPACE = "SPACE ";
     private static final String MEMBER = "MEMBER ";

@@ -97,6 +97,10 @@ public final class WorkerProcess {
                 .addShutdownHook(new Thread(
                         () -> {
                             node.close();
+                            if (config.alone()) {
+                                out.println(ParentProtocol.STOPPED);
+                                out.flush();
+                            }
                             over.countDown();
                         },
                         "gridspace-worker-end"));

@@ -20,6 +20,8 @@ class DeferredLog4jTest {
         assertThat(configuration.getLoggers().values())
                 .filteredOn(logger -> !logger.getLevel().isMoreSpecificThan(Level.WARN))
                 .extracting(LoggerConfig::getName)
+                // Another test may have set this property, with which nothing is deferred.
+                .filteredOn(name -> !name.equals("org.gridspace") || System.getProperty("gridspace.log.level") == null)
                 .containsExactlyInAnyOrderElementsOf(DeferredLog4j.VERBOSE);
     }
 }

@@ -13,9 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.MemberInfo;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the worker process of an embedded grid and copies its output to the log. Restarts the process whenever it exits,
  * until this object is closed. If the process exits repeatedly without ever becoming ready, it cannot run on this
  * machine and is not restarted again. The worker process exits by itself when its standard input is closed, so it never
- * outlives its parent process.
+ * works for longer than its parent process lives.
  *
  * <p>Thread-safe; restarts run on the scheduler's thread.
  */
@@ -50,6 +52,9 @@ public final class SupervisedWorker implements GridWorkers {
     private final CompletableFuture<SpaceAddress> space = new CompletableFuture<>();
     private final RestartBackoff backoff = new RestartBackoff(HEALTHY_UPTIME);
     private final CompletableFuture<String> ready = new CompletableFuture<>();
+    /** Concerns the first process, which is the only one that may record an archive. */
+    private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
+
     private volatile String lastLine = "the process printed no output";
     private int failedStarts; // confined to the scheduler's thread
     private @Nullable Process process;
@@ -130,38 +135,47 @@ public final class SupervisedWorker implements GridWorkers {
         return process != null && process.isAlive() ? List.of(process.toHandle()) : List.of();
     }
 
-    /** Asks the process to exit by closing its standard input, waits for it, and kills it if it does not exit in time. */
+    /**
+     * Asks the process to exit by closing its standard input, waits for it, and kills it if it does not exit in time. A
+     * process that has stopped working may finish its class archive in the background.
+     */
     @Override
     public void close() {
         Process last;
-        Duration timeout;
+        CompletableFuture<?> recording;
         synchronized (this) {
             closed = true;
             last = process;
-            boolean isRecording = command.stream().anyMatch(word -> word.contains("=-XX:StartFlightRecording"));
-            timeout = isRecording || archive != null && !archive.exists() ? RECORDING_TIMEOUT : EXIT_TIMEOUT;
+            recording = archive != null && !archive.exists() && ready.isDone() ? stopped : null;
         }
         if (last != null) {
-            stop(last, timeout);
+            stop(last, recording);
         }
         scheduler.shutdownNow();
     }
 
-    private void stop(Process last, Duration timeout) {
+    /** @param recording completes when only the class archive remains to be written; null if there is none to write */
+    private void stop(Process last, @Nullable CompletableFuture<?> recording) {
         boolean isReady = ready.isDone(); // otherwise it has nothing to return and nothing worth recording
+        boolean isProfiled = command.stream().anyMatch(word -> word.contains("=-XX:StartFlightRecording"));
+        Duration timeout = isReady && (isProfiled || recording != null) ? RECORDING_TIMEOUT : EXIT_TIMEOUT;
         List<ProcessHandle> children = last.descendants().toList();
         try {
             last.getOutputStream().close();
-            if (!last.waitFor((isReady ? timeout : EXIT_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.log(Level.DEBUG, "The worker process did not exit in time; killing it");
-            }
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "The worker process had already closed its standard input", e);
+            (recording == null ? last.onExit() : CompletableFuture.anyOf(recording, last.onExit()))
+                    .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (IOException | ExecutionException | TimeoutException e) {
+            LOG.log(Level.DEBUG, "The worker process did not exit in time; killing it", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         last.descendants().forEach(ProcessHandle::destroyForcibly);
-        last.destroyForcibly();
+        if (recording != null && recording.isDone()) {
+            CompletableFuture.delayedExecutor(RECORDING_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(last::destroyForcibly);
+        } else {
+            last.destroyForcibly();
+        }
         children.forEach(ProcessHandle::destroyForcibly);
         if (!isReady) {
             dropArchive(false);
@@ -254,6 +268,8 @@ public final class SupervisedWorker implements GridWorkers {
                 if (line.startsWith(READY)) {
                     LOG.log(Level.INFO, "worker: " + line);
                     ready.complete(line);
+                } else if (line.equals(ParentProtocol.STOPPED)) {
+                    stopped.complete(null);
                 } else if (line.startsWith(ParentProtocol.NOTICE)) {
                     if (notices.add(line)) { // each replacement reports the same
                         LOG.log(Level.WARNING, line.substring(ParentProtocol.NOTICE.length()));

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.gridspace.client.session.ClientName;
+import org.gridspace.common.MachineName;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.ResultFolder;
 import org.gridspace.job.Scheduling;
@@ -58,7 +58,7 @@ public final class JobDispatcher {
             Executor threads) {
         LongSupplier clock = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         Executor afterPause = CompletableFuture.delayedExecutor(BATCH_PAUSE_MILLIS, TimeUnit.MILLISECONDS, threads);
-        localTasks = new LocalTasks(folder, ClientName.machine());
+        localTasks = new LocalTasks(folder, MachineName.read());
         var toSpace = new SpaceTaskChannel(links, job, lease.toMillis(), localTasks);
         Function<TaskDispatch.Listener, TaskDispatch> factory = listener -> scheduling.isGranted()
                 ? new AssignmentDispatch(
