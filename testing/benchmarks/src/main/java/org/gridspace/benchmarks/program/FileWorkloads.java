@@ -113,10 +113,11 @@ final class FileWorkloads {
 
     private double onGrid(String glob) {
         long start = System.nanoTime();
-        system.mapFiles(
-                GridFile.list(folder.resolve("in"), glob),
-                file -> GridFile.write(file.name(), out -> out.write(shrink(file.open()))),
-                small -> small.saveIn(folder.resolve("grid")));
+        ((GridspaceSystem) system)
+                .mapFiles(
+                        GridFile.list(folder.resolve("in"), glob),
+                        file -> GridFile.write(file.name(), out -> out.write(shrink(file.open()))),
+                        small -> small.saveIn(folder.resolve("grid")));
         double seconds = secondsSince(start);
         GridFile.list(folder.resolve("out"), glob)
                 .forEach(expected -> expected.saveIn(folder.resolve("grid"))); // refuses other content
@@ -146,14 +147,15 @@ final class FileWorkloads {
     private double read(Path files, int count) {
         long start = System.nanoTime();
         var sum = new AtomicLong();
-        system.mapFiles(
-                GridFile.list(files, "*"),
-                file -> {
-                    try (InputStream in = file.open()) {
-                        return (long) in.read();
-                    }
-                },
-                sum::addAndGet);
+        ((GridspaceSystem) system)
+                .mapFiles(
+                        GridFile.list(files, "*"),
+                        file -> {
+                            try (InputStream in = file.open()) {
+                                return (long) in.read();
+                            }
+                        },
+                        sum::addAndGet);
         if (sum.get() != count) {
             throw new IllegalStateException("the tasks have read " + sum + " of " + count + " files");
         }

@@ -68,8 +68,8 @@ public final class GridspaceSystem implements TaskSystem {
         }
     }
 
-    @Override
-    public <R> void mapFiles(Stream<GridFile> files, GridFunction<GridFile, R> function, Consumer<R> results) {
+    /** Applies a function to files, and passes on the results in any order. */
+    <R> void mapFiles(Stream<GridFile> files, GridFunction<GridFile, R> function, Consumer<R> results) {
         try (Stream<R> all = pool.map(files, function).unordered().stream()) {
             all.forEach(results);
         }

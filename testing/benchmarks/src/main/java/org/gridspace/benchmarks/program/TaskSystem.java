@@ -3,12 +3,8 @@ package org.gridspace.benchmarks.program;
 import java.io.Serializable;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
-import org.gridspace.task.GridFile;
-import org.gridspace.task.GridFunction;
 
 /**
  * The interface through which the benchmark program submits tasks to a system with two workers. Confined to one thread.
@@ -45,11 +41,6 @@ public interface TaskSystem extends AutoCloseable {
     /** Squares each number below {@code count} in a task of its own, and delivers the results in any order. */
     default void streamSquares(int count, LongConsumer results) {
         throw new UnsupportedOperationException("this system cannot submit a stream of tasks");
-    }
-
-    /** Applies a function to each file, and passes the results on in any order. */
-    default <R> void mapFiles(Stream<GridFile> files, GridFunction<GridFile, R> function, Consumer<R> results) {
-        throw new UnsupportedOperationException("this system cannot map");
     }
 
     @Override

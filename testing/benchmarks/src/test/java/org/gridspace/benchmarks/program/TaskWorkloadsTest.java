@@ -3,6 +3,9 @@ package org.gridspace.benchmarks.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -170,5 +173,15 @@ class TaskWorkloadsTest {
         assertThatIllegalStateException()
                 .isThrownBy(() -> workloads.run(workload, 10))
                 .withMessageContaining("WRONG RESULT");
+    }
+
+    /** Hazelcast and Ignite compile against these classes and reflect on them, without Gridspace on their class path. */
+    @ParameterizedTest
+    @ValueSource(classes = {TaskSystem.class, TaskWorkloads.class, TaskProgram.class})
+    void sharedClasses_nameNoClassOfTheClientLibrary(Class<?> shared) throws IOException {
+        try (InputStream in = shared.getResourceAsStream(shared.getSimpleName() + ".class")) {
+            assertThat(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1))
+                    .doesNotContain("org/gridspace/task/", "org/gridspace/grid/");
+        }
     }
 }
