@@ -87,7 +87,7 @@ public final class InProcessWorker implements AutoCloseable {
         @Override
         public Loan borrow(LeasedTask task, SpaceClient client, ActiveJob job) {
             task.watchForCancellation(client); // from the start, as in a thread pool
-            return new Loan(runners.apply(task.entry()), () -> {}, () -> true);
+            return new Loan(runners.apply(task.entry()), () -> {}, () -> true, false);
         }
 
         @Override

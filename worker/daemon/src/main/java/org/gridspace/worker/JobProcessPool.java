@@ -120,13 +120,20 @@ final class JobProcessPool implements TaskRunnerProvider {
         private final SandboxProcess sandboxProcess;
         private final ProgramClassPathFiles program;
         private final long fetchNanos; // the time spent on fetching its code
+        private final boolean isReplacement;
         private volatile boolean isUsed;
 
         private long meteredNanos; // guarded by this
         private long nextFileCheckNanos = System.nanoTime(); // guarded by this
 
-        JobProcess(Binding binding, SandboxProcess sandboxProcess, ProgramClassPathFiles program, long fetchNanos) {
+        JobProcess(
+                Binding binding,
+                SandboxProcess sandboxProcess,
+                ProgramClassPathFiles program,
+                long fetchNanos,
+                boolean isReplacement) {
             this.fetchNanos = fetchNanos;
+            this.isReplacement = isReplacement;
             this.binding = binding;
             this.sandboxProcess = sandboxProcess;
             this.program = program;
@@ -200,7 +207,8 @@ final class JobProcessPool implements TaskRunnerProvider {
                 return new Loan(
                         bound.sandboxProcess,
                         () -> giveBack(bound),
-                        () -> bound.sandboxProcess.seesInputs() && bound.program.areIntact());
+                        () -> bound.sandboxProcess.seesInputs() && bound.program.areIntact(),
+                        bound.isReplacement && !bound.isUsed);
             }
         }
     }
@@ -316,8 +324,9 @@ final class JobProcessPool implements TaskRunnerProvider {
             SandboxProcess sandboxProcess = null;
             boolean isLoaded = false;
             try {
-                if (size() > usual.maxProcesses() // includes the new process
-                        || size() > places.getAsInt() + SPARE && isMemoryShort()) {
+                boolean isReplacement = size() > usual.maxProcesses() // includes the new process
+                        || size() > places.getAsInt() + SPARE && isMemoryShort();
+                if (isReplacement) {
                     pool.clearOldest();
                 }
                 sandboxProcess = borrowUnused(sandbox, binding, options);
@@ -331,7 +340,7 @@ final class JobProcessPool implements TaskRunnerProvider {
                         program.paths().stream().map(sandbox::pathInSandbox).toList(),
                         key == null ? null : key.sandboxKeys());
                 isLoaded = true;
-                var bound = new JobProcess(binding, sandboxProcess, program, fetchNanos);
+                var bound = new JobProcess(binding, sandboxProcess, program, fetchNanos, isReplacement);
                 bound.jars.add(wantedJar.get());
                 alive.add(bound);
                 return bound;

@@ -40,7 +40,7 @@ final class SimulatedRuntime implements TaskRuntime, TaskRunnerProvider {
         synchronized (this) {
             lent.put(runner, new Charge(job, 0));
         }
-        return new Loan(runner, () -> giveBack(runner), () -> true);
+        return new Loan(runner, () -> giveBack(runner), () -> true, false);
     }
 
     private synchronized void giveBack(TaskRunner runner) {

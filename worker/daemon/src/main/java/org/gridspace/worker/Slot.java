@@ -242,6 +242,9 @@ final class Slot implements Runnable {
             return actionForStopped(task);
         }
         try {
+            if (loan.isReplacement()) {
+                shared.usageMeter().replacedProcess(job);
+            }
             return task.begin(loan.runner()) ? runIn(loan, task, client, job, inputs) : actionForStopped(task);
         } finally {
             loan.giveBack().run();

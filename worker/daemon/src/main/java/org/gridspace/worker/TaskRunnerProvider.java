@@ -21,8 +21,9 @@ interface TaskRunnerProvider extends AutoCloseable {
      * A runner that is borrowed for one task, and the action that returns it.
      *
      * @param hasIntactFiles checks that no file of the task's class path has been deleted or changed; may block
+     * @param isReplacement whether an idle process had to be stopped to make room for this runner
      */
-    record Loan(TaskRunner runner, Runnable giveBack, BooleanSupplier hasIntactFiles) {}
+    record Loan(TaskRunner runner, Runnable giveBack, BooleanSupplier hasIntactFiles, boolean isReplacement) {}
 
     /**
      * Borrows a runner that has loaded the task's code.

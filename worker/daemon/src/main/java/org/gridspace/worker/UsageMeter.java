@@ -91,6 +91,17 @@ final class UsageMeter {
         return running;
     }
 
+    /**
+     * Records that a process of the job has replaced that of another job. If the job has run here before, the jobs are
+     * replacing each other's processes.
+     */
+    void replacedProcess(ActiveJob job) {
+        Long taskMillis = job.taskMillis();
+        if (taskMillis != null) {
+            ledger.beginTurn(job.card().owner(), job.id(), taskMillis, System.currentTimeMillis());
+        }
+    }
+
     /** Records the duration of a finished task. */
     void ended(ActiveJob job, long nanos) {
         job.recordTaskDuration(nanos);

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.job.Owner;
 import org.gridspace.job.Share;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records how much of one worker's time the jobs of each owner have used. Also records how much time the worker owes to
@@ -42,9 +43,15 @@ public final class UsageLedger {
     private static final int STARVED_TASKS = 20;
     private static final int MAX_ACCOUNTS = 10_000;
 
+    /** The length of a turn, which is several times as long as the start of a sandbox process. */
+    private static final long TURN = 3_000;
+
     private final Map<String, Integer> weights;
     private final Map<String, Account> accounts = bounded();
     private final Map<UUID, DecayingCounter> jobs = bounded();
+    private @Nullable Turn lastTurn;
+
+    private record Turn(String owner, UUID job, long beganAt) {}
 
     /** @param weights the weights by {@linkplain Owner#isCalled owner name}; all other owners have weight 1 */
     public UsageLedger(Map<String, Integer> weights) {
@@ -108,6 +115,21 @@ public final class UsageLedger {
         jobs.computeIfAbsent(job, key -> new DecayingCounter(JOB_HALF_LIFE));
     }
 
+    /**
+     * Lets a job go first for a few seconds, so that its new sandbox process does some work before another job's process
+     * replaces it. Has no effect during another turn, or for tasks that are as long as a turn.
+     */
+    public synchronized void beginTurn(Owner owner, UUID job, long taskMillis, long now) {
+        if (taskMillis < TURN && turnAt(now) == null) {
+            lastTurn = new Turn(owner.key(), job, now);
+        }
+    }
+
+    /** A clock that is set back ends the turn too. */
+    private @Nullable Turn turnAt(long now) {
+        return lastTurn != null && Math.abs(now - lastTurn.beganAt) < TURN ? lastTurn : null;
+    }
+
     /** Adds the duration of a finished task to the owner's moving average. */
     public synchronized void ended(Owner owner, double millis) {
         Account account = of(owner);
@@ -131,12 +153,15 @@ public final class UsageLedger {
                 ? Math.max(ABSENT, ABSENT_TASKS * account.taskMillis)
                 : Math.max(STARVED, STARVED_TASKS * account.taskMillis);
         double used = account.used.at(now) + account.running * account.taskMillis / 2;
+        Turn turn = turnAt(now);
         return new SchedulingRank(
                 now - account.servedAt > maxWait,
+                turn != null && turn.owner.equals(owner.key()),
                 account.owed.at(now) >= 1,
                 used / account.weight,
                 owner.key(),
                 priority,
+                turn != null && turn.job.equals(job),
                 its == null ? 0 : its.at(now));
     }
 

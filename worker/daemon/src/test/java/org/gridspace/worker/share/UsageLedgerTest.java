@@ -70,6 +70,74 @@ class UsageLedgerTest {
         assertThat(flood(after, 30_000, ADAS, BOBS).get(ADAS)).isBetween(700L, 2_100L);
     }
 
+    /** Like {@link #flood} for memory that holds one process, whose start takes 300 ms and is charged to its job. */
+    private Map<Job, Long> floodOneProcess(UsageLedger ledger, long millis, Job... wanting) {
+        Map<Job, Long> got = new HashMap<>();
+        Job loaded = null;
+        for (long end = now + millis; now < end; ) {
+            Job job = next(ledger, wanting);
+            if (!job.equals(loaded)) {
+                loaded = job;
+                now += 300;
+                ledger.charge(job.owner, job.id, 300, now);
+                ledger.beginTurn(job.owner, job.id, job.taskMillis, now);
+            }
+            got.merge(job, flood(ledger, 1, job).get(job), Long::sum);
+        }
+        return got;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void beginTurn_jobsReplaceEachOthersProcess_eachGetsAlmostHalfOfTheTime(boolean isOneOwner) {
+        var first = new Job(ADA, UUID.randomUUID(), 0, 2);
+        var second = new Job(isOneOwner ? ADA : BOB, UUID.randomUUID(), 0, 2);
+
+        Map<Job, Long> got = floodOneProcess(new UsageLedger(Map.of()), 120_000, first, second);
+
+        assertThat(got)
+                .hasSize(2)
+                .allSatisfy((job, millis) -> assertThat(millis).isGreaterThan(50_000));
+    }
+
+    @Test
+    void beginTurn_weightsOneAndThree_keepsTheShares() {
+        var adas = new Job(ADA, UUID.randomUUID(), 0, 2);
+
+        Map<Job, Long> got = floodOneProcess(new UsageLedger(Map.of("bob", 3)), 600_000, adas, BOBS);
+
+        assertThat((double) got.get(BOBS) / got.get(adas)).isCloseTo(3, withinPercentage(10));
+    }
+
+    @Test
+    void beginTurn_higherPriorityOrNewOwner_goesFirstAllTheSame() {
+        var ledger = new UsageLedger(Map.of());
+        var urgent = new Job(ADA, UUID.randomUUID(), 1, 700);
+        flood(ledger, 1, ADAS);
+
+        ledger.beginTurn(ADA, ADAS.id, ADAS.taskMillis, now);
+
+        assertThat(next(ledger, ADAS, urgent)).isEqualTo(urgent);
+        assertThat(next(ledger, ADAS, BOBS)).isEqualTo(BOBS);
+    }
+
+    @Test
+    void beginTurn_duringATurnOrForLongTasks_hasNoEffect() {
+        var ledger = new UsageLedger(Map.of());
+        flood(ledger, 1, BOBS);
+        flood(ledger, 5_000, ADAS);
+
+        ledger.beginTurn(ADA, ADAS.id, 3_000, now);
+        assertThat(next(ledger, ADAS, BOBS)).isEqualTo(BOBS);
+
+        ledger.beginTurn(ADA, ADAS.id, ADAS.taskMillis, now);
+        now += 2_999;
+        ledger.beginTurn(ADA, ADAS.id, ADAS.taskMillis, now);
+        assertThat(next(ledger, ADAS, BOBS)).isEqualTo(ADAS);
+        now += 1;
+        assertThat(next(ledger, ADAS, BOBS)).isEqualTo(BOBS);
+    }
+
     @Test
     void turn_anHourLater_hasForgottenWhatWasUsed() {
         var ledger = new UsageLedger(Map.of());
