@@ -7,11 +7,11 @@ import java.util.Comparator;
  * Immutable.
  *
  * @param isOverdue whether the job's owner is new or has had no slot for a long time
- * @param ownerHasTurn whether a job of the owner {@linkplain UsageLedger#beginTurn has a turn}
+ * @param ownerHasTurn whether the owner {@linkplain UsageLedger#beginTurn has a turn}
  * @param isOwed whether the owner has contributed time that has not been repaid
  * @param used the owner's recent usage divided by the owner's weight
  * @param owner the owner's key, which keeps the jobs of one owner together
- * @param jobHasTurn whether this is the job that has the turn
+ * @param jobHasTurn whether the job has a turn among its owner's jobs
  * @param usedByJob the job's own recent usage
  */
 public record SchedulingRank(

@@ -49,9 +49,7 @@ public final class UsageLedger {
     private final Map<String, Integer> weights;
     private final Map<String, Account> accounts = bounded();
     private final Map<UUID, DecayingCounter> jobs = bounded();
-    private @Nullable Turn lastTurn;
-
-    private record Turn(String owner, UUID job, long beganAt) {}
+    private long lastTurnBeganAt; // of any owner
 
     /** @param weights the weights by {@linkplain Owner#isCalled owner name}; all other owners have weight 1 */
     public UsageLedger(Map<String, Integer> weights) {
@@ -75,6 +73,9 @@ public final class UsageLedger {
         private double taskMillis;
         private int running;
         private long servedAt;
+        private long turnBeganAt;
+        private @Nullable UUID jobWithTurn; // got the latest turn among this owner's jobs
+        private long jobTurnBeganAt;
 
         Account(Owner owner) {
             this.owner = owner;
@@ -117,17 +118,27 @@ public final class UsageLedger {
 
     /**
      * Lets a job go first for a few seconds, so that its new sandbox process does some work before another job's process
-     * replaces it. Has no effect during another turn, or for tasks that are as long as a turn.
+     * replaces it. The job gets a turn among its owner's jobs, and the owner one among the owners, each unless another turn
+     * is in progress there. An owner never gets two turns without a pause, and tasks that are as long as a turn get none.
      */
     public synchronized void beginTurn(Owner owner, UUID job, long taskMillis, long now) {
-        if (taskMillis < TURN && turnAt(now) == null) {
-            lastTurn = new Turn(owner.key(), job, now);
+        if (taskMillis >= TURN) {
+            return;
+        }
+        Account account = of(owner);
+        if (!isWithin(TURN, account.jobTurnBeganAt, now)) {
+            account.jobWithTurn = job;
+            account.jobTurnBeganAt = now;
+        }
+        if (!isWithin(TURN, lastTurnBeganAt, now) && !isWithin(2 * TURN, account.turnBeganAt, now)) {
+            lastTurnBeganAt = now;
+            account.turnBeganAt = now;
         }
     }
 
     /** A clock that is set back ends the turn too. */
-    private @Nullable Turn turnAt(long now) {
-        return lastTurn != null && Math.abs(now - lastTurn.beganAt) < TURN ? lastTurn : null;
+    private static boolean isWithin(long millis, long beganAt, long now) {
+        return Math.abs(now - beganAt) < millis;
     }
 
     /** Adds the duration of a finished task to the owner's moving average. */
@@ -153,15 +164,15 @@ public final class UsageLedger {
                 ? Math.max(ABSENT, ABSENT_TASKS * account.taskMillis)
                 : Math.max(STARVED, STARVED_TASKS * account.taskMillis);
         double used = account.used.at(now) + account.running * account.taskMillis / 2;
-        Turn turn = turnAt(now);
+
         return new SchedulingRank(
                 now - account.servedAt > maxWait,
-                turn != null && turn.owner.equals(owner.key()),
+                isWithin(TURN, account.turnBeganAt, now),
                 account.owed.at(now) >= 1,
                 used / account.weight,
                 owner.key(),
                 priority,
-                turn != null && turn.job.equals(job),
+                job.equals(account.jobWithTurn) && isWithin(TURN, account.jobTurnBeganAt, now),
                 its == null ? 0 : its.at(now));
     }
 

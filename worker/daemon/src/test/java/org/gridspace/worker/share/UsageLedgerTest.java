@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ class UsageLedgerTest {
     private static final Job BOBS = new Job(BOB, UUID.randomUUID(), 0, 90);
 
     private long now = 1_000_000;
+    private Job loaded;
 
     private record Job(Owner owner, UUID id, int priority, long taskMillis) {}
 
@@ -73,7 +75,7 @@ class UsageLedgerTest {
     /** Like {@link #flood} for memory that holds one process, whose start takes 300 ms and is charged to its job. */
     private Map<Job, Long> floodOneProcess(UsageLedger ledger, long millis, Job... wanting) {
         Map<Job, Long> got = new HashMap<>();
-        Job loaded = null;
+
         for (long end = now + millis; now < end; ) {
             Job job = next(ledger, wanting);
             if (!job.equals(loaded)) {
@@ -107,6 +109,20 @@ class UsageLedgerTest {
         Map<Job, Long> got = floodOneProcess(new UsageLedger(Map.of("bob", 3)), 600_000, adas, BOBS);
 
         assertThat((double) got.get(BOBS) / got.get(adas)).isCloseTo(3, withinPercentage(10));
+    }
+
+    @Test
+    void beginTurn_ownerWhoseJobsAlternateWithEveryTask_leavesOthersTheirShare() {
+        var ledger = new UsageLedger(Map.of());
+        List<Job> adas = List.of(new Job(ADA, UUID.randomUUID(), 0, 2), new Job(ADA, UUID.randomUUID(), 0, 2));
+        long bobsMillis = 0;
+
+        long end = now + 120_000;
+        for (int round = 0; now < end; round++) { // only one of her jobs has a task at a time
+            bobsMillis += floodOneProcess(ledger, 1, adas.get(round % 2), BOBS).getOrDefault(BOBS, 0L);
+        }
+
+        assertThat(bobsMillis).isGreaterThan(45_000);
     }
 
     @Test
