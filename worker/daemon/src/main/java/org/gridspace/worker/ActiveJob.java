@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ActiveJob {
     private static final long MAX_CHECK_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final JobDescriptor card;
+    private final JobDescriptor descriptor;
     private final UUID id;
     private final String name;
     private final long resultLeaseMillis;
@@ -36,17 +36,17 @@ final class ActiveJob {
     private volatile long usedAtNanos = System.nanoTime();
     private long checkedAtNanos = usedAtNanos; // confined to the heartbeat
 
-    ActiveJob(JobDescriptor card) {
-        JobSpecEntry entry = card.spec();
-        this.card = card;
-        this.id = card.id();
+    ActiveJob(JobDescriptor descriptor) {
+        JobSpecEntry entry = descriptor.spec();
+        this.descriptor = descriptor;
+        this.id = descriptor.id();
         this.stacks = new StackReporter(id);
         this.name = entry.name == null ? id.toString() : entry.name;
         this.resultLeaseMillis = JobSpecEntry.resultLeaseMillis(entry.leaseMillis);
     }
 
-    JobDescriptor card() {
-        return card;
+    JobDescriptor descriptor() {
+        return descriptor;
     }
 
     StackReporter stacks() {

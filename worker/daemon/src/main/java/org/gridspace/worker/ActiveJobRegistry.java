@@ -14,14 +14,15 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.QueuedTaskEntry;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the unfinished jobs in one space for which this worker runs tasks. Thread-safe. */
 final class ActiveJobRegistry {
     private static final long READ_MILLIS = 5_000;
 
-    private final SpaceTaskFeed feed;
-    private final TaskQueue line;
+    private final TaskFeed feed;
+    private final TaskQueue taskQueue;
     private final Consumer<ActiveJob> onOver;
     private final @Nullable OwnerSecret secret;
 
@@ -32,9 +33,9 @@ final class ActiveJobRegistry {
     private final Map<UUID, ActiveJob> jobs = new ConcurrentHashMap<>();
 
     /** @param onOver called when a job is removed from this registry */
-    ActiveJobRegistry(SpaceTaskFeed feed, TaskQueue line, @Nullable OwnerSecret secret, Consumer<ActiveJob> onOver) {
+    ActiveJobRegistry(TaskFeed feed, TaskQueue taskQueue, @Nullable OwnerSecret secret, Consumer<ActiveJob> onOver) {
         this.feed = feed;
-        this.line = line;
+        this.taskQueue = taskQueue;
         this.secret = secret;
         this.onOver = onOver;
     }
@@ -63,8 +64,9 @@ final class ActiveJobRegistry {
         if (!(entry instanceof JobSpecEntry spec)) {
             return Optional.empty();
         }
-        JobDescriptor card = describe(at, id, spec);
-        return Optional.of(jobs.compute(id, (key, now) -> now == null || now.isOver() ? new ActiveJob(card) : now));
+        JobDescriptor descriptor = describe(at, id, spec);
+        return Optional.of(
+                jobs.compute(id, (key, now) -> now == null || now.isOver() ? new ActiveJob(descriptor) : now));
     }
 
     /** Returns the descriptor of the job with the given entry. */
@@ -101,7 +103,7 @@ final class ActiveJobRegistry {
     }
 
     private boolean hasTaskOf(ActiveJob job) {
-        return line.leasedTasks().stream().anyMatch(task -> isOf(job, task));
+        return taskQueue.leasedTasks().stream().anyMatch(task -> isOf(job, task));
     }
 
     private boolean isOf(ActiveJob job, LeasedTask task) {
@@ -110,7 +112,7 @@ final class ActiveJobRegistry {
 
     private void over(ActiveJob job) {
         end(job);
-        for (LeasedTask task : line.leasedTasks()) {
+        for (LeasedTask task : taskQueue.leasedTasks()) {
             if (isOf(job, task)) {
                 task.stop(LeasedTask.StopReason.JOB_OVER);
             }
@@ -127,5 +129,39 @@ final class ActiveJobRegistry {
     void forget() {
         jobs.values().forEach(this::end);
         descriptors.invalidateAll();
+    }
+
+    /** See {@link StackReporter#watch}. */
+    void watchForStackRequests(LeasedTask task) {
+        SpaceClient at = feed.client();
+        UUID id = task.entry().job;
+        ActiveJob job = id == null ? null : known(id);
+        if (at != null && job != null) {
+            job.stacks().watch(at);
+        }
+    }
+
+    /** Starts watching for the task's cancellation, and writes an entry that shows which worker is running the task. */
+    void watch(LeasedTask task, String worker) {
+        SpaceClient at = feed.client();
+        QueuedTaskEntry entry = task.entry();
+        if (at == null || entry.job == null || entry.number == null) {
+            return;
+        }
+        ActiveJob job = known(entry.job);
+        if (job != null) {
+            task.marker().write(at, job, entry.number, worker);
+        }
+        if (job == null || !job.awaitsFirstCancellation(at, () -> watchEachTaskOf(job, at))) {
+            task.watchForCancellation(at);
+        }
+    }
+
+    private void watchEachTaskOf(ActiveJob job, SpaceClient at) {
+        for (LeasedTask task : taskQueue.leasedTasks()) {
+            if (isOf(job, task) && !job.isOver() && task.marker().wasRequested() && task.isUnwatched()) {
+                task.watchForCancellation(at);
+            }
+        }
     }
 }

@@ -54,6 +54,19 @@ final class AttemptTimer {
         LEFT
     }
 
+    /** The tasks of a batch that have returned a value. */
+    interface FinishedTasks {
+        int valueCount();
+
+        int valueBytes();
+
+        /** Returns their run time as the worker has measured it. */
+        long ranNanos();
+
+        /** Returns their run time as the sandbox process has measured it. */
+        long reportedNanos();
+    }
+
     private record Ending(Outcome outcome, long nanos) {
         static Ending now(Outcome outcome, @Nullable Throwable commitFailure) {
             return new Ending(commitFailure == null ? outcome : Outcome.LOST, System.nanoTime());
@@ -158,7 +171,7 @@ final class AttemptTimer {
      *
      * @return the action to call when their commit has ended, with its failure if any
      */
-    synchronized Consumer<@Nullable Throwable> onEnd(BatchProgress batch) {
+    synchronized Consumer<@Nullable Throwable> onEnd(FinishedTasks batch) {
         tasks = Math.max(1, batch.valueCount());
         reportedNanos = batch.reportedNanos();
         resultBytes = batch.valueBytes();
@@ -172,7 +185,7 @@ final class AttemptTimer {
      *
      * @return the action to call when the commit of their values has ended, with its failure if any
      */
-    Consumer<@Nullable Throwable> onSplit(BatchProgress batch) {
+    Consumer<@Nullable Throwable> onSplit(FinishedTasks batch) {
         JobTimingWriter into;
         TaskTiming finished;
         synchronized (this) {
@@ -193,7 +206,7 @@ final class AttemptTimer {
     }
 
     /** Moves what belongs to the finished tasks of a batch out of this timer. */
-    private TaskTiming detach(BatchProgress batch) {
+    private TaskTiming detach(FinishedTasks batch) {
         long batchNanos = Math.min(runNanos, batch.ranNanos());
         var phases = phases(processNanos, 0, batchNanos, 0);
         var usage = usage(batch.reportedNanos(), TaskTiming.UNKNOWN, TaskTiming.UNKNOWN, batch.valueBytes());

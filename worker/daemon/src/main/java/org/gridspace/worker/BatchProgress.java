@@ -18,7 +18,7 @@ import org.gridspace.worker.sandbox.BatchRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks which tasks of a leased {@linkplain TaskBatch batch} have run, and keeps their values. Not thread-safe. */
-final class BatchProgress {
+final class BatchProgress implements AttemptTimer.FinishedTasks {
     /** The time after which no further task of a batch starts, so that the values so far reach the master. */
     private static final long MAX_BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -117,21 +117,23 @@ final class BatchProgress {
         return isOver;
     }
 
-    /** Returns the run time of the tasks that have returned a value. */
-    long ranNanos() {
+    @Override
+    public long ranNanos() {
         return ranNanos;
     }
 
-    /** Returns the run time of these tasks as the sandbox process has measured it. */
-    long reportedNanos() {
+    @Override
+    public long reportedNanos() {
         return reportedNanos;
     }
 
-    int valueCount() {
+    @Override
+    public int valueCount() {
         return values.size();
     }
 
-    int valueBytes() {
+    @Override
+    public int valueBytes() {
         return valueBytes;
     }
 

@@ -19,7 +19,7 @@ final class BlockedTaskMonitor {
     private static final Logger LOG = System.getLogger(BlockedTaskMonitor.class.getName());
     private static final long TICK_MILLIS = 50;
 
-    private final TaskQueue line;
+    private final TaskQueue taskQueue;
     private final StarvationDetector starvationDetector;
     private final ScheduledExecutorService timer;
     private final Runnable onCapacity;
@@ -32,8 +32,8 @@ final class BlockedTaskMonitor {
      * @param timer runs the checks
      * @param onCapacity called when there is capacity for one more task
      */
-    BlockedTaskMonitor(TaskQueue line, ScheduledExecutorService timer, Runnable onCapacity) {
-        this.line = line;
+    BlockedTaskMonitor(TaskQueue taskQueue, ScheduledExecutorService timer, Runnable onCapacity) {
+        this.taskQueue = taskQueue;
         this.starvationDetector = new StarvationDetector();
         this.timer = timer;
         this.onCapacity = onCapacity;
@@ -50,7 +50,7 @@ final class BlockedTaskMonitor {
     private void answered(LeasedTask task) {
         BlockedTaskDetector blockDetector = running.get(task);
         if (blockDetector == null || !blockDetector.polling().isPolling()) {
-            line.markUnblocked(task);
+            taskQueue.markUnblocked(task);
         }
     }
 
@@ -74,7 +74,7 @@ final class BlockedTaskMonitor {
         try {
             long now = System.nanoTime();
             running.forEach((task, blockDetector) -> checkTask(task, blockDetector, now));
-            starvationDetector.check(busy() == 0 ? line.stuck() : List.of(), now); // busy pollers may be computing
+            starvationDetector.check(busy() == 0 ? taskQueue.stuck() : List.of(), now); // busy pollers may be computing
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "The check for blocked tasks failed and will be repeated", e);
         }
@@ -95,10 +95,10 @@ final class BlockedTaskMonitor {
         boolean waits = blockDetector.check(now);
         boolean polls = blockDetector.polling().check(now, busy());
         if (!waits && !polls) {
-            line.markUnblocked(task);
-        } else if (line.markBlocked(task)) {
+            taskQueue.markUnblocked(task);
+        } else if (taskQueue.markBlocked(task)) {
             if (!polls && blockDetector.answers() != answers) { // it resumed before it was marked as blocked
-                line.markUnblocked(task);
+                taskQueue.markUnblocked(task);
             } else {
                 onCapacity.run();
             }

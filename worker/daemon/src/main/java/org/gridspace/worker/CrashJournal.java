@@ -41,7 +41,7 @@ final class CrashJournal implements AutoCloseable {
     /** The job's ID, the first task, the number of tasks, which is 0 in an unused record, and the subtask. */
     private static final int RECORD_BYTES = 32;
 
-    private static final int MAX_RECORDS = WorkerConfig.MAX_SLOTS + WorkerCore.MAX_EXTRA_TASKS + 1;
+    private static final int MAX_RECORDS = WorkerLimits.MAX_SLOTS + WorkerLimits.MAX_EXTRA_TASKS + 1;
 
     private final @Nullable Path folder;
     private final String prefix;

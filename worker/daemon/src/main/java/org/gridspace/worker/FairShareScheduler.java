@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class FairShareScheduler {
     private static final int MAX_PENDING_TAKES = 16;
 
-    private final TaskQueue line;
+    private final TaskQueue taskQueue;
     private final UsageLedger ledger;
     private final Runnable refill;
     private final Set<JobTaskSource> ready = ConcurrentHashMap.newKeySet();
@@ -24,8 +24,8 @@ final class FairShareScheduler {
     private int pendingTakes; // guarded by this
 
     /** @param refill makes this scheduler and the feeds request tasks for the free capacity */
-    FairShareScheduler(TaskQueue line, UsageLedger ledger, Runnable refill) {
-        this.line = line;
+    FairShareScheduler(TaskQueue taskQueue, UsageLedger ledger, Runnable refill) {
+        this.taskQueue = taskQueue;
         this.ledger = ledger;
         this.refill = refill;
     }
@@ -41,7 +41,7 @@ final class FairShareScheduler {
 
     /** Returns whether the worker declines some job, and can therefore take tasks only by naming their job. */
     boolean isSelective() {
-        return !line.declinedJobs().isEmpty();
+        return !taskQueue.declinedJobs().isEmpty();
     }
 
     boolean hasChoice() {
@@ -51,18 +51,18 @@ final class FairShareScheduler {
     /** Returns whether tasks that this worker wants may be waiting in the given feed's space. */
     boolean hasTasksIn(SpaceTaskFeed feed) {
         return ready.stream()
-                .anyMatch(source ->
-                        source.feed() == feed && !line.declines(source.job().id()));
+                .anyMatch(source -> source.feed() == feed
+                        && !taskQueue.declines(source.job().id()));
     }
 
     /** Returns whether the worker would start any task that arrives now, so that there is nothing to choose. */
     boolean isIdle() {
-        return !hasChoice() && !isSelective() && line.freeCapacity() > 0;
+        return !hasChoice() && !isSelective() && taskQueue.freeCapacity() > 0;
     }
 
     /** Returns how many tasks the worker has received for each of its slots. */
     long rounds() {
-        return line.arrivals() / line.slots();
+        return taskQueue.arrivals() / taskQueue.slots();
     }
 
     /** Records that a source has delivered a task. */
@@ -102,13 +102,13 @@ final class FairShareScheduler {
     }
 
     private synchronized @Nullable JobTaskSource next() {
-        if (pendingTakes >= Math.min(MAX_PENDING_TAKES, line.freeCapacity())) {
+        if (pendingTakes >= Math.min(MAX_PENDING_TAKES, taskQueue.freeCapacity())) {
             return null;
         }
         long now = System.currentTimeMillis();
         JobTaskSource best = null;
         SchedulingRank first = null;
-        Set<UUID> declined = line.declinedJobs();
+        Set<UUID> declined = taskQueue.declinedJobs();
         for (JobTaskSource each : ready) {
             if (declined.contains(each.job().id())) {
                 continue;

@@ -17,27 +17,28 @@ import org.gridspace.worker.sandbox.SandboxProcess;
  *
  * @param worker this worker's ID
  */
-record FaultHandler(String worker, TaskQueue line, WorkerHealth health, FaultReporter reporter, CrashJournal journal) {
+record FaultHandler(
+        String worker, TaskQueue taskQueue, WorkerHealth health, FaultReporter reporter, CrashJournal journal) {
     /** The time that a master gets to act on the reports of crashes. It starts to read reports after one second. */
     private static final long AWAIT_MASTER_MILLIS = 1_500;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     /** @param onChange see {@link WorkerHealth} */
-    static FaultHandler create(String worker, TaskQueue line, CrashJournal journal, Runnable onChange) {
+    static FaultHandler create(String worker, TaskQueue taskQueue, CrashJournal journal, Runnable onChange) {
         return new FaultHandler(
-                worker, line, new WorkerHealth(line, onChange), new FaultReporter(worker, journal), journal);
+                worker, taskQueue, new WorkerHealth(taskQueue, onChange), new FaultReporter(worker, journal), journal);
     }
 
     /** Returns whether the task may start. It may not if that would only repeat a fault or a crash. May block. */
     boolean admits(LeasedTask task, QueuedTaskEntry leased, SpaceClient client, ActiveJob job) {
-        if (line.declines(job.id())) {
+        if (taskQueue.declines(job.id())) {
             return false;
         }
         JobKey key = task.trust().key();
         if (key != null && reporter.shouldAwaitMaster(FaultReporter.tasksOf(job.id(), leased))) {
-            reporter.reportCrashes(client, job.card(), key);
-            line.decline(job.id(), AWAIT_MASTER_MILLIS);
+            reporter.reportCrashes(client, job.descriptor(), key);
+            taskQueue.decline(job.id(), AWAIT_MASTER_MILLIS);
             task.feed().adjust();
             return false;
         }
@@ -98,8 +99,9 @@ record FaultHandler(String worker, TaskQueue line, WorkerHealth health, FaultRep
         }
         JobKey key = task.trust().key();
         if (key != null) {
-            var crash = new Crash(worker, FaultReporter.tasksOf(id, leased), line.size() == 1 && leased.count == null);
-            reporter.reportError(client, job.card(), key, crash, fault);
+            var crash =
+                    new Crash(worker, FaultReporter.tasksOf(id, leased), taskQueue.size() == 1 && leased.count == null);
+            reporter.reportError(client, job.descriptor(), key, crash, fault);
         }
         report(task, leased, job, fault);
     }
@@ -108,7 +110,7 @@ record FaultHandler(String worker, TaskQueue line, WorkerHealth health, FaultRep
         task.feed().adjust(); // otherwise another slot's take would get the same task
         SpaceClient client = task.feed().client();
         if (client != null) {
-            reporter.reportFault(client, job.card(), leased, fault.reason());
+            reporter.reportFault(client, job.descriptor(), leased, fault.reason());
         }
     }
 }

@@ -37,6 +37,11 @@ final class FileDamageDetector {
             nextCheckNanos = start + PAUSE_FACTOR * (System.nanoTime() - start);
             return false;
         }
-        return excused.size() < MAX_TASKS && excused.add(WorkerHealth.keyOf(task));
+        return excused.size() < MAX_TASKS && excused.add(keyOf(task));
+    }
+
+    /** Identifies a task or subtask within its job. */
+    static String keyOf(QueuedTaskEntry task) {
+        return task.number + " " + task.subtask;
     }
 }

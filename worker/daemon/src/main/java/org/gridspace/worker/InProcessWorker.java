@@ -49,7 +49,7 @@ public final class InProcessWorker implements AutoCloseable {
     public static InProcessWorker start(
             String name, RemoteSpace space, int slots, Function<QueuedTaskEntry, TaskRunner> runners) {
         // No prefetching: a task that is cancelled before its turn must not touch the program's static fields.
-        TaskQueue line = WorkerCore.line(slots, slots + WorkerCore.MAX_EXTRA_TASKS, false);
+        TaskQueue taskQueue = WorkerCore.taskQueue(slots, slots + WorkerLimits.MAX_EXTRA_TASKS, false);
         Map<String, String> has = Map.of(
                 "slots",
                 Integer.toString(slots),
@@ -59,9 +59,9 @@ public final class InProcessWorker implements AutoCloseable {
                 Owner.of(null, name).told());
         var worker = new WorkerCore.Identity(
                 name, has, TaskLeasePolicy.of(TASK_LEASE.toMillis()), new UsageLedger(Map.of()));
-        FaultHandler faults = FaultHandler.create(name, line, new CrashJournal(null, "", name), () -> {});
-        var core =
-                new WorkerCore(worker, line, new InProcessRunners(runners), faults, WorkerCore.newBlockingExecutor());
+        FaultHandler faults = FaultHandler.create(name, taskQueue, new CrashJournal(null, "", name), () -> {});
+        var core = new WorkerCore(
+                worker, taskQueue, new InProcessRunners(runners), faults, WorkerCore.newBlockingExecutor());
         core.begin();
         core.serve(List.of(space), List.of(new CurrentJdk(TaskAdmissionPolicy.ofAll())));
         return new InProcessWorker(core, describe(name, has));

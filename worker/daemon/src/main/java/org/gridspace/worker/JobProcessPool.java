@@ -406,7 +406,7 @@ final class JobProcessPool implements TaskRunnerProvider {
     }
 
     private static JobNeeds needsOf(ActiveJob job) {
-        return Objects.requireNonNullElse(job.card().needs(), JobNeeds.NONE);
+        return Objects.requireNonNullElse(job.descriptor().needs(), JobNeeds.NONE);
     }
 
     @Override

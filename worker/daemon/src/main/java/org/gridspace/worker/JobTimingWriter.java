@@ -37,7 +37,7 @@ final class JobTimingWriter {
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final TimingRecorder recorder;
-    private final SpaceTaskFeed feed;
+    private final TimingDestination space;
     private final UUID job;
     private final Executor threads;
     private final long createdNanos = System.nanoTime();
@@ -60,16 +60,16 @@ final class JobTimingWriter {
     private long writtenNanos = createdNanos - PAUSE_NANOS + MIN_JOB_NANOS;
 
     /** @param threads an executor for blocking work */
-    JobTimingWriter(TimingRecorder recorder, SpaceTaskFeed feed, UUID job, TimingSeries series, Executor threads) {
+    JobTimingWriter(TimingRecorder recorder, TimingDestination space, UUID job, TimingSeries series, Executor threads) {
         this.recorder = recorder;
-        this.feed = feed;
+        this.space = space;
         this.job = job;
         this.series = series;
         this.threads = threads;
     }
 
-    SpaceTaskFeed feed() {
-        return feed;
+    TimingDestination space() {
+        return space;
     }
 
     synchronized void onBegun(AttemptTimer timer) {
@@ -116,7 +116,7 @@ final class JobTimingWriter {
         if (!request.isDone() || nowNanos - writtenNanos < (isUrgent ? changeNanos : REFRESH_NANOS)) {
             return true;
         }
-        SpaceClient client = feed.client();
+        SpaceClient client = space.client();
         if (client != null && (hasChanged || isBusy)) {
             if (hasStatus) {
                 writtenNanos = nowNanos;
@@ -146,7 +146,7 @@ final class JobTimingWriter {
 
     /** Writes the last report of a worker that is shutting down, if there is anything to report. */
     synchronized CompletableFuture<?> stop() {
-        SpaceClient client = feed.client();
+        SpaceClient client = space.client();
         if (client != null && hasStatus && (hasChanged || !running.isEmpty() || !lastCommit.isDone())) {
             request = write(CompletableFuture.allOf(request, lastCommit), client, true);
         }

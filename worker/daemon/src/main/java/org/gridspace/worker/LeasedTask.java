@@ -21,6 +21,11 @@ import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.worker.LeaseState.AwaitingLease;
+import org.gridspace.worker.LeaseState.Finished;
+import org.gridspace.worker.LeaseState.InBatch;
+import org.gridspace.worker.LeaseState.RunningAhead;
+import org.gridspace.worker.LeaseState.Single;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskRunner;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For a {@linkplain TaskBatch batch}, this object stands for the task that is running. The batch continues only
  * while each task quickly returns a small value. Otherwise the batch is {@linkplain #split split}, and the running task
- * continues under a lease of its own.
+ * continues under a lease of its own. {@link LeaseState} lists the states.
  */
 final class LeasedTask {
     /** The reason for stopping a task early. */
@@ -51,9 +56,9 @@ final class LeasedTask {
     /** The time for which a slot waits for the master to answer a split, before it gives up the task. */
     private static final long SPLIT_TIMEOUT_MILLIS = 20_000;
 
-    private final SpaceTaskFeed feed;
+    private final TaskFeed feed;
     private final RenewedLease taken;
-    private volatile @Nullable RenewedLease lease; // null from a split until the task has its own lease
+    private volatile LeaseState state; // writes are guarded by this
     private volatile QueuedTaskEntry entry;
     private final TaskJdk java;
     private final AttemptTimer timer = new AttemptTimer(System.nanoTime());
@@ -61,17 +66,12 @@ final class LeasedTask {
     private final AttemptMarker marker = new AttemptMarker();
     private volatile @Nullable JobDescriptor job; // set by the slot, as is the next field
     private volatile TaskTrust trust = TaskTrust.NONE;
-    private @Nullable TaskRunner child; // guarded by this, as are all below
+    private @Nullable TaskRunner child; // null unless the task is running; guarded by this, as are all below
     private @Nullable OutputForwarder outputForwarder;
-    private @Nullable BatchProgress batch; // null after a split
-    private @Nullable PendingMatch<?> continuation;
     private @Nullable StopReason stop;
     private @Nullable PendingMatch<ControlEntry> watch;
     private @Nullable StandingLock parentLock;
     private long startedAtNanos;
-    private boolean running;
-    private boolean isAhead; // the runner may be beyond the current task, so the batch cannot be split
-    private boolean finished;
 
     /**
      * Wraps a task that was just taken.
@@ -80,10 +80,10 @@ final class LeasedTask {
      * @param java the Java on which the task will run
      * @param leaseMillis the duration of the task lease with which it was taken
      */
-    LeasedTask(SpaceTaskFeed feed, Held<QueuedTaskEntry> held, QueuedTaskEntry entry, TaskJdk java, long leaseMillis) {
+    LeasedTask(TaskFeed feed, Held<QueuedTaskEntry> held, QueuedTaskEntry entry, TaskJdk java, long leaseMillis) {
         this.feed = feed;
         this.taken = renewed(held, leaseMillis);
-        this.lease = taken;
+        this.state = new Single(taken);
         this.entry = entry;
         this.java = java;
     }
@@ -92,7 +92,7 @@ final class LeasedTask {
         return new RenewedLease(held, leaseMillis, () -> feed.leasePolicy(), () -> stop(StopReason.LOST));
     }
 
-    SpaceTaskFeed feed() {
+    TaskFeed feed() {
         return feed;
     }
 
@@ -117,36 +117,40 @@ final class LeasedTask {
 
     /** Makes the first task of the leased batch the current one. */
     synchronized void open(BatchProgress progress) {
-        batch = progress;
-        entry = progress.current();
+        if (state instanceof Single) {
+            state = new InBatch(taken, progress);
+            entry = progress.current();
+        }
     }
 
     /** Returns whether the lease is that of a batch. */
-    synchronized boolean isBatch() {
-        return batch != null;
+    boolean isBatch() {
+        return state.batch() != null;
     }
 
     /** Returns whether the current task, alone or in a batch, has been running for too long to count as short. */
     synchronized boolean isSlow(long nowNanos) {
         long nanos = ranNanos(nowNanos);
-        return batch == null ? nanos >= BatchProgress.MAX_TASK_NANOS : !isAhead && batch.isOverdue(nanos);
+        return state instanceof InBatch in
+                ? in.batch().isOverdue(nanos)
+                : !isBatch() && nanos >= BatchProgress.MAX_TASK_NANOS;
     }
 
     /** Runs the first remaining tasks of the batch, if any; see {@link TaskRunner#runAhead}. */
     void runAhead(TaskRunner runner) throws SandboxProcessDiedException, InterruptedException {
         BatchProgress its;
         synchronized (this) {
-            its = batch;
-            if (its == null) {
+            if (!(state instanceof InBatch in)) {
                 return;
             }
-            isAhead = true;
+            its = in.batch();
+            state = new RunningAhead(taken, its);
         }
         try {
             runner.runAhead(its.rest(), value -> its.addAndContinue(value, ranNanos(System.nanoTime())));
         } finally {
             synchronized (this) {
-                isAhead = false;
+                state = state instanceof RunningAhead ? new InBatch(taken, its) : state;
                 its.addReported(runner.takeReportedNanos());
                 entry = its.current();
             }
@@ -155,6 +159,7 @@ final class LeasedTask {
 
     /** Adds the result to the batch if it belongs there, and returns whether the batch's next task is now current. */
     synchronized boolean advance(TaskResultEntry result) {
+        BatchProgress batch = state.batch();
         if (batch == null || stop != null || !BatchProgress.isPlain(result)) {
             return false;
         }
@@ -168,17 +173,14 @@ final class LeasedTask {
 
     /** Returns whether the batch holds the values of all tasks that have started, and no further one may start. */
     synchronized boolean isBatchOver() {
+        BatchProgress batch = state.batch();
         return batch != null && batch.isOver();
     }
 
     /** Commits a batch without its current task. */
     CompletableFuture<Void> commitBatch() {
-        BatchProgress its;
-        synchronized (this) {
-            its = Objects.requireNonNull(batch);
-        }
         finish();
-        return commit(its, TaskBatch.ENDED);
+        return commit(Objects.requireNonNull(state.batch()), TaskBatch.ENDED);
     }
 
     private CompletableFuture<Void> commit(BatchProgress its, String kind) {
@@ -199,16 +201,11 @@ final class LeasedTask {
         SpaceClient client = feed.client();
         BatchProgress its;
         synchronized (this) {
-            its = batch;
-            if (its == null
-                    || isAhead
-                    || its.isOver()
-                    || finished
-                    || onlyIfOverdue && !its.isOverdue(ranNanos(System.nanoTime()))) {
+            if (!(state instanceof InBatch in) || in.batch().isOver() || onlyIfOverdue && !isSlow(System.nanoTime())) {
                 return;
             }
-            batch = null;
-            lease = null;
+            its = in.batch();
+            state = new AwaitingLease(null);
             startedAtNanos += its.ranNanos();
         }
         if (client == null) {
@@ -217,8 +214,8 @@ final class LeasedTask {
         }
         PendingMatch<Held<QueuedTaskEntry>> take = client.takeHeldBy( // must be waiting before the master answers
                 its.continuation(), its.resultLeaseMillis(), feed.leasePolicy().longest());
-        synchronized (this) {
-            continuation = take;
+        if (!awaitsLeaseFrom(take)) {
+            take.withdraw();
         }
         take.future().whenComplete((found, failure) -> continueUnder(failure == null ? found.orElse(null) : null));
         commit(its, TaskBatch.SPLIT).whenComplete((done, failure) -> {
@@ -228,15 +225,21 @@ final class LeasedTask {
         });
     }
 
+    /** Returns false if the task has finished meanwhile. */
+    private synchronized boolean awaitsLeaseFrom(PendingMatch<?> take) {
+        state = state instanceof AwaitingLease ? new AwaitingLease(take) : state;
+        return state instanceof AwaitingLease;
+    }
+
     private void continueUnder(@Nullable Held<QueuedTaskEntry> own) {
         if (own == null) {
             stop(StopReason.LOST);
             return;
         }
         synchronized (this) {
-            if (!finished) {
+            if (state instanceof AwaitingLease) {
                 entry.attempt = own.entry().attempt;
-                lease = renewed(own, feed.leasePolicy().longest());
+                state = new Single(renewed(own, feed.leasePolicy().longest()));
                 notifyAll();
                 return;
             }
@@ -253,17 +256,17 @@ final class LeasedTask {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SPLIT_TIMEOUT_MILLIS);
         try {
             synchronized (this) {
-                while (lease == null && stop == null && deadline - System.nanoTime() > 0) {
+                while (state instanceof AwaitingLease && stop == null && deadline - System.nanoTime() > 0) {
                     TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (lease == null) {
+        if (state.lease() == null) {
             stop(StopReason.LOST);
         }
-        return lease != null;
+        return state.lease() != null;
     }
 
     /** Returns whether the task has neither printed nor used the space, so that a batch could have held it. */
@@ -326,7 +329,6 @@ final class LeasedTask {
             return false;
         }
         child = in;
-        running = true;
         startedAtNanos = System.nanoTime();
         return true;
     }
@@ -359,7 +361,6 @@ final class LeasedTask {
     /** Marks the task as no longer running. Returns the reason why it was stopped, or null if it was not. */
     synchronized @Nullable StopReason end() {
         child = null;
-        running = false;
         return stop;
     }
 
@@ -371,7 +372,7 @@ final class LeasedTask {
     void stop(StopReason why) {
         TaskRunner victim;
         synchronized (this) {
-            if (stop != null || finished) {
+            if (stop != null || state instanceof Finished) {
                 return;
             }
             stop = why;
@@ -390,13 +391,13 @@ final class LeasedTask {
 
     /** Returns how long the task has been running, or 0 if it is not running. */
     synchronized long ranNanos(long now) {
-        return running ? now - startedAtNanos : 0;
+        return child != null ? now - startedAtNanos : 0;
     }
 
     /** Returns the lease that the heartbeat must renew, or null if there is none. */
     @Nullable
     RenewedLease leaseToRenew() {
-        return stopped() == StopReason.LOST ? null : lease;
+        return stopped() == StopReason.LOST ? null : state.lease();
     }
 
     /**
@@ -417,7 +418,7 @@ final class LeasedTask {
     }
 
     private void switchToLongestLease() {
-        RenewedLease its = lease;
+        RenewedLease its = state.lease();
         if (its != null) {
             its.switchToLongest();
         }
@@ -425,7 +426,7 @@ final class LeasedTask {
 
     /** Returns whether the task is running and has no read of its own for its cancellation. */
     synchronized boolean isUnwatched() {
-        return running && watch == null && batch == null && lease != null;
+        return child != null && watch == null && state instanceof Single;
     }
 
     /** Cancels the task when the space has a command to do so. The read is withdrawn when the task finishes. */
@@ -437,7 +438,7 @@ final class LeasedTask {
         PendingMatch<ControlEntry> match = client.read(ControlEntry.cancelTask(its.job, its.number), Long.MAX_VALUE);
         boolean tooLate;
         synchronized (this) {
-            tooLate = finished || watch != null;
+            tooLate = state instanceof Finished || watch != null;
             watch = tooLate ? watch : match;
         }
         if (tooLate) {
@@ -469,7 +470,7 @@ final class LeasedTask {
         boolean tooLate;
         synchronized (this) {
             parentLock = ofParent;
-            tooLate = finished;
+            tooLate = state instanceof Finished;
         }
         if (tooLate) {
             ofParent.close();
@@ -487,7 +488,7 @@ final class LeasedTask {
                 return CompletableFuture.failedFuture(new IllegalStateException("the task has been stopped"));
             }
             switchToLongestLease();
-            return Objects.requireNonNull(lease).held().openScope("job", longestLeaseMillis);
+            return Objects.requireNonNull(state.lease()).held().openScope("job", longestLeaseMillis);
         };
         return scope.open(opener, () -> stop(StopReason.WORKER_ENDS)); // it runs again, instead of failing
     }
@@ -513,7 +514,7 @@ final class LeasedTask {
             }
             writes.add(toResultEntry(result));
         }
-        RenewedLease its = lease;
+        RenewedLease its = state.lease();
         return its == null
                 ? CompletableFuture.completedFuture(null)
                 : its.held().commit(writes, leaseMillis);
@@ -541,12 +542,13 @@ final class LeasedTask {
         finish();
         boolean hasValues;
         synchronized (this) {
+            BatchProgress batch = state.batch();
             hasValues = batch != null && batch.valueBytes() > 0;
         }
         if (hasValues) {
             return commitBatch();
         }
-        RenewedLease its = lease;
+        RenewedLease its = state.lease();
         return its == null
                 ? CompletableFuture.completedFuture(null)
                 : its.held().release();
@@ -561,11 +563,16 @@ final class LeasedTask {
         PendingMatch<?> take;
         StandingLock lock;
         synchronized (this) {
-            finished = true;
+            if (state instanceof Finished) {
+                return;
+            }
+            RenewedLease lease = state.lease();
             if (lease != null) {
                 lease.end();
             }
-            take = continuation;
+            take = state instanceof AwaitingLease awaiting ? awaiting.take() : null;
+            state = new Finished(lease, state.batch());
+            notifyAll();
             match = watch;
             lock = parentLock;
         }

@@ -27,7 +27,7 @@ final class OfferPublisher {
 
     private final String worker;
     private final Map<String, String> attributes;
-    private final TaskQueue line;
+    private final TaskQueue taskQueue;
     private final TaskRunnerProvider runners;
     private final TaskOutcomeCounters counters;
 
@@ -35,12 +35,12 @@ final class OfferPublisher {
     OfferPublisher(
             String worker,
             Map<String, String> attributes,
-            TaskQueue line,
+            TaskQueue taskQueue,
             TaskRunnerProvider runners,
             TaskOutcomeCounters counters) {
         this.worker = worker;
         this.attributes = attributes;
-        this.line = line;
+        this.taskQueue = taskQueue;
         this.runners = runners;
         this.counters = counters;
     }
@@ -85,7 +85,7 @@ final class OfferPublisher {
 
         /** Returns whether this worker meets the job's requirements and currently accepts tasks. */
         boolean isPossible() {
-            return !javas.isEmpty() && line.isOpen() && !line.declines(job.id());
+            return !javas.isEmpty() && taskQueue.isOpen() && !taskQueue.declines(job.id());
         }
 
         /** Returns the secret name of the queue in which the master puts the tasks that it assigns to this worker. */
@@ -123,7 +123,7 @@ final class OfferPublisher {
             if (before != null
                     && lease != null
                     && sinceNanos < pauseNanos
-                    && Objects.equals(before.places, line.runLimit())
+                    && Objects.equals(before.places, taskQueue.runLimit())
                     && (sinceNanos < MIN_PAUSE_NANOS || Objects.equals(before.others, countTasks(false)))) {
                 return;
             }
@@ -144,7 +144,7 @@ final class OfferPublisher {
         }
 
         private int countTasks(boolean ofThisJob) {
-            return (int) line.leasedTasks().stream()
+            return (int) taskQueue.leasedTasks().stream()
                     .filter(task -> job.id().equals(task.entry().job) == ofThisJob)
                     .count();
         }
@@ -163,14 +163,14 @@ final class OfferPublisher {
                     .max()
                     .orElse(0);
             entry.slots = (int) JobNeeds.number(attributes, "slots");
-            entry.places = line.runLimit();
+            entry.places = taskQueue.runLimit();
             entry.others = countTasks(false);
             entry.load = (int) (100 * Math.max(0, machine.getSystemLoadAverage()) / machine.getAvailableProcessors());
             entry.taskMillis = run == null ? null : run.taskMillis();
             entry.hasCode = runners.hasCode(String.valueOf(job.spec().code));
             entry.inputBytes = runners.bytesOf(
                     Set.copyOf(List.of(String.valueOf(job.spec().inputs).split(","))));
-            entry.lost = counters.stats(0, 0).lost();
+            entry.lost = counters.counts().lost();
             return entry;
         }
 

@@ -16,14 +16,14 @@ final class OverdueTaskMonitor {
     private static final Logger LOG = System.getLogger(OverdueTaskMonitor.class.getName());
     private static final long TICK_MILLIS = 25;
 
-    private final TaskQueue line;
+    private final TaskQueue taskQueue;
     private final ScheduledExecutorService timer;
     private final Runnable adjustTakes;
     private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
 
     /** @param adjustTakes withdraws the takes for which the queue has no capacity */
-    OverdueTaskMonitor(TaskQueue line, ScheduledExecutorService timer, Runnable adjustTakes) {
-        this.line = line;
+    OverdueTaskMonitor(TaskQueue taskQueue, ScheduledExecutorService timer, Runnable adjustTakes) {
+        this.taskQueue = taskQueue;
         this.timer = timer;
         this.adjustTakes = adjustTakes;
     }
@@ -43,24 +43,27 @@ final class OverdueTaskMonitor {
         isCheckScheduled.set(false);
         try {
             stopPrefetchingIfStuck(); // first, or this worker would take the rest of its own batch again
-            line.leasedTasks().forEach(task -> task.split(true));
-            line.removeOverdue(System.nanoTime()).forEach(LeasedTask::release);
+            taskQueue.leasedTasks().forEach(task -> task.split(true));
+            taskQueue.removeOverdue(System.nanoTime()).forEach(LeasedTask::release);
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "The check for overdue tasks failed and will be repeated", e);
         }
-        if (line.size() > line.runLimit()
-                || line.size() == line.runLimit() && line.isPrefetching()
-                || line.leasedTasks().stream().anyMatch(LeasedTask::isBatch)) {
+        if (taskQueue.size() > taskQueue.runLimit()
+                || taskQueue.size() == taskQueue.runLimit() && taskQueue.isPrefetching()
+                || taskQueue.leasedTasks().stream().anyMatch(LeasedTask::isBatch)) {
             wake();
         }
     }
 
     /** Leaves all further tasks to other workers if every slot is occupied by a slow task. */
     private void stopPrefetchingIfStuck() {
-        long now = System.nanoTime() - line.distanceNanos();
-        if (line.isPrefetching()
-                && line.leasedTasks().stream().filter(task -> task.isSlow(now)).count() >= line.runLimit()) {
-            List<LeasedTask> queued = line.stopPrefetching();
+        long now = System.nanoTime() - taskQueue.distanceNanos();
+        if (taskQueue.isPrefetching()
+                && taskQueue.leasedTasks().stream()
+                                .filter(task -> task.isSlow(now))
+                                .count()
+                        >= taskQueue.runLimit()) {
+            List<LeasedTask> queued = taskQueue.stopPrefetching();
             adjustTakes.run();
             queued.forEach(LeasedTask::release);
         }

@@ -36,7 +36,7 @@ final class SimulatedRuntime implements TaskRuntime, TaskRunnerProvider {
     public Loan borrow(LeasedTask task, SpaceClient client, ActiveJob job)
             throws InterruptedException, CodeCache.CodeUnavailableException {
         code.jar(client, job.id(), String.valueOf(task.entry().code));
-        TaskRunner runner = runners.apply(job.card().owner().name());
+        TaskRunner runner = runners.apply(job.descriptor().owner().name());
         synchronized (this) {
             lent.put(runner, new Charge(job, 0));
         }
@@ -119,7 +119,7 @@ final class SimulatedRuntime implements TaskRuntime, TaskRunnerProvider {
 
     @Override
     public int maxProcesses() {
-        return WorkerConfig.MAX_SLOTS + WorkerCore.MAX_EXTRA_TASKS;
+        return WorkerConfig.MAX_SLOTS + WorkerLimits.MAX_EXTRA_TASKS;
     }
 
     @Override

@@ -51,7 +51,7 @@ final class Slot implements Runnable {
      */
     record Context(
             String worker,
-            TaskQueue line,
+            TaskQueue taskQueue,
             TaskRunnerProvider runners,
             TaskOutputLog log,
             TaskOutcomeCounters counters,
@@ -72,7 +72,7 @@ final class Slot implements Runnable {
     public void run() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                handle(shared.line().take());
+                handle(shared.taskQueue().take());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the worker is stopping
@@ -106,7 +106,7 @@ final class Slot implements Runnable {
             LOG.log(Level.ERROR, "Unexpected error while handling a task; giving the task back", error);
             shared.faults().onError(task, leased, Objects.requireNonNull(leased.job), error);
         } catch (RuntimeException | OutOfMemoryError e) {
-            shared.line().pause(RETRY_MILLIS); // otherwise this worker would take the same task again at once
+            shared.taskQueue().pause(RETRY_MILLIS); // otherwise this worker would take the same task again at once
         }
     }
 
@@ -120,7 +120,7 @@ final class Slot implements Runnable {
                 task.release();
             } finally {
                 task.timer().leave();
-                shared.line().done(task, nanos);
+                shared.taskQueue().done(task, nanos);
                 shared.refill().run();
             }
         });
@@ -132,7 +132,7 @@ final class Slot implements Runnable {
         UUID jobId = entry.job;
         Integer number = task.rootTaskNumber();
         SpaceClient client = task.feed().client();
-        if (client == null || task.stopped() != null || shared.line().isSuspended()) {
+        if (client == null || task.stopped() != null || shared.taskQueue().isSuspended()) {
             return actionForStopped(task);
         }
         if (jobId == null || number == null) {
@@ -143,15 +143,18 @@ final class Slot implements Runnable {
             if (job.isEmpty()) {
                 return commitAction(task, null, REFUSAL_LEASE_MILLIS); // the job no longer exists
             }
-            shared.timings().begin(task, jobId, startNanos);
+            shared.timings().begin(task.timer(), task.feed(), entry, jobId, startNanos);
             task.keepSubtaskEntry(job.get().resultLeaseMillis());
-            JobDescriptor card = job.get().card();
+            JobDescriptor descriptor = job.get().descriptor();
             task.belongsTo(
-                    card,
-                    card.key().get(KEY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).orElse(null));
+                    descriptor,
+                    descriptor
+                            .key()
+                            .get(KEY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                            .orElse(null));
             if (entry.subtask != null
                     && task.trust().key() == null
-                    && card.trustsThisWorker()
+                    && descriptor.trustsThisWorker()
                     && client.credentials() != null) {
                 return commitAction(task, null, REFUSAL_LEASE_MILLIS); // an older host let it in; its parent runs it
             }
@@ -159,7 +162,7 @@ final class Slot implements Runnable {
                 return commitAction(task, results(task).failure(Kind.FAILED, "malformed batch"), REFUSAL_LEASE_MILLIS);
             }
             shared.overdueTasks().wake();
-            Optional<String> refusal = entry.subtask != null && card.hasQuorum()
+            Optional<String> refusal = entry.subtask != null && descriptor.hasQuorum()
                     ? Optional.of("a job with a quorum has no subtasks on other workers")
                     : task.java().admission().refusal(entry, task.trust().isOwn());
             if (refusal.isPresent()) {
@@ -178,7 +181,7 @@ final class Slot implements Runnable {
                     Level.WARNING,
                     "Giving a task of job " + jobId + " back to the queue, because space " + task.feed()
                             + " or the job's master has not answered a request: " + e);
-            shared.line().pause(RETRY_MILLIS); // a denial comes at once, and this worker would take the task again
+            shared.taskQueue().pause(RETRY_MILLIS); // a denial comes at once, and this worker would take the task again
             return task::release;
         }
     }
@@ -197,8 +200,8 @@ final class Slot implements Runnable {
                 Boolean.TRUE.equals(leased.runsAlone) && task.trust().key() != null;
         if (!shared.faults().admits(task, leased, client, job)
                 || (runsAlone
-                        ? !shared.line().awaitAlone(task)
-                        : !shared.line().awaitSlots(task, shared.runners().slotsOf(task, job)))) {
+                        ? !shared.taskQueue().awaitAlone(task)
+                        : !shared.taskQueue().awaitSlots(task, shared.runners().slotsOf(task, job)))) {
             return actionForStopped(task);
         }
         int record = shared.faults().recordStart(task, leased, job.id());
@@ -364,7 +367,7 @@ final class Slot implements Runnable {
                 () -> task.openScope(job.resultLeaseMillis()),
                 reading -> task.timer()
                         .timeFetch(System.nanoTime(), shared.runners().read(client, reading)),
-                new SubtaskManager(task, client, shared.line()),
+                new SubtaskManager(task, client, shared.taskQueue()),
                 new TimedInputs(inputs, task.timer()),
                 parts,
                 outputForwarder,

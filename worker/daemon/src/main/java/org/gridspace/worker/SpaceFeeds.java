@@ -17,7 +17,7 @@ final class SpaceFeeds {
     /** The time for which all slots must be occupied, or not, before the worker reports it. */
     private static final long BUSY_MILLIS = 1_000;
 
-    private final TaskQueue line;
+    private final TaskQueue taskQueue;
     private final TimingRecorder timings;
     private final Executor threads;
     private final Map<UUID, SpaceTaskFeed> feeds = new ConcurrentHashMap<>();
@@ -31,11 +31,11 @@ final class SpaceFeeds {
     record Load(boolean isBusy, Set<UUID> idleSpaces) {}
 
     /** @param threads an executor for blocking work */
-    SpaceFeeds(TaskQueue line, TimingRecorder timings, Executor threads) {
-        this.line = line;
+    SpaceFeeds(TaskQueue taskQueue, TimingRecorder timings, Executor threads) {
+        this.taskQueue = taskQueue;
         this.timings = timings;
         this.threads = threads;
-        this.selector = new SpaceSelector(WorkerStatus.maxCalls(line.slots()));
+        this.selector = new SpaceSelector(WorkerStatus.maxCalls(taskQueue.slots()));
     }
 
     static long nowMillis() {
@@ -62,7 +62,7 @@ final class SpaceFeeds {
     /** Applies the selector's decisions. Called by the heartbeat; does not block. */
     synchronized void review() {
         long now = nowMillis();
-        boolean isFull = line.size() >= line.runLimit();
+        boolean isFull = taskQueue.size() >= taskQueue.runLimit();
         if (isFull == isBusy || now - confirmedAtMillis >= BUSY_MILLIS) {
             isBusy = isFull;
             confirmedAtMillis = now;
@@ -70,9 +70,9 @@ final class SpaceFeeds {
         if (isStopped || feeds.isEmpty()) {
             return;
         }
-        Map<SpaceTaskFeed, Activity> holding = new HashMap<>();
-        line.leasedTasks().forEach(task -> holding.put(task.feed(), Activity.WORKING));
-        line.blockedTasks().forEach(task -> holding.put(task.feed(), Activity.BLOCKED));
+        Map<TaskFeed, Activity> holding = new HashMap<>();
+        taskQueue.leasedTasks().forEach(task -> holding.put(task.feed(), Activity.WORKING));
+        taskQueue.blockedTasks().forEach(task -> holding.put(task.feed(), Activity.BLOCKED));
         feeds.forEach((id, feed) -> {
             Activity activity = activity(feed, holding.getOrDefault(feed, Activity.IDLE));
             hasWorked |= activity.compareTo(Activity.WORKING) >= 0;

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If the connection is lost, the space's tasks are dropped. The feed reconnects with growing pauses for as long as the
  * space wants this worker. Thread-safe.
  */
-final class SpaceTaskFeed {
+final class SpaceTaskFeed implements TaskFeed {
     private static final Logger LOG = System.getLogger(SpaceTaskFeed.class.getName());
     private static final int MAX_PENDING_TAKES = 16;
     private static final Backoff RETRY_NANOS = new Backoff(TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(16));
@@ -54,7 +54,7 @@ final class SpaceTaskFeed {
 
     private final Identity identity;
     private final String worker;
-    private final TaskQueue line;
+    private final TaskQueue taskQueue;
     private final TaskLeasePolicy leasePolicy;
     private final JobWatcher.@Nullable Context sharing;
     private final List<TaskJdk> javas;
@@ -68,7 +68,7 @@ final class SpaceTaskFeed {
     private Set<UUID> saturatingJobs = Set.of(); // guarded by guestTakes
     private SpaceAddress address; // guarded by this, as are all below
     private @Nullable SpaceClient client;
-    private @Nullable JobWatcher board;
+    private @Nullable JobWatcher watcher;
     private Instant since = Instant.EPOCH;
     private boolean isPermanent = true;
     private boolean isAsking = true;
@@ -89,7 +89,7 @@ final class SpaceTaskFeed {
     SpaceTaskFeed(
             RemoteSpace space,
             String worker,
-            TaskQueue line,
+            TaskQueue taskQueue,
             Consumer<ActiveJob> onOver,
             List<TaskJdk> javas,
             TaskLeasePolicy leasePolicy,
@@ -97,11 +97,12 @@ final class SpaceTaskFeed {
         this.address = space.address();
         this.identity = space.identity();
         this.worker = worker;
-        this.line = line;
+        this.taskQueue = taskQueue;
         this.javas = javas;
         this.leasePolicy = leasePolicy;
         this.sharing = sharing;
-        this.jobs = new ActiveJobRegistry(this, line, javas.get(0).admission().secret(), onOver);
+        this.jobs =
+                new ActiveJobRegistry(this, taskQueue, javas.get(0).admission().secret(), onOver);
         this.guestTakes = new WaitingTakes(this, javas.get(0), null, this::takenAsGuest);
         this.usualTakes = takesOfOpenQueue(javas.get(0));
         this.laterTakes = javas.stream().skip(1).map(this::takesOfOpenQueue).toList();
@@ -115,20 +116,21 @@ final class SpaceTaskFeed {
         return worker;
     }
 
-    TaskLeasePolicy leasePolicy() {
+    @Override
+    public TaskLeasePolicy leasePolicy() {
         return leasePolicy;
     }
 
     /** Returns the watcher of the space's jobs if it needs an update. */
     Optional<JobWatcher> busyWatcher() {
-        return Optional.ofNullable(board()).filter(JobWatcher::isBusy);
+        return Optional.ofNullable(watcher()).filter(JobWatcher::isBusy);
     }
 
-    private void leaveBoard() {
+    private void closeWatcher() {
         JobWatcher its;
         synchronized (this) {
-            its = board;
-            board = null;
+            its = watcher;
+            watcher = null;
         }
         if (its != null) {
             its.close();
@@ -162,19 +164,20 @@ final class SpaceTaskFeed {
         return result || commits.get() > 0;
     }
 
-    /** Adjusts the number of unanswered commits by {@code more}, which may be negative. */
-    void countCommits(int more) {
+    @Override
+    public void countCommits(int more) {
         commits.addAndGet(more);
     }
 
     /** Returns whether the space may have tasks that only wait for a free slot of this worker. */
     boolean mayHaveTasks() {
-        JobWatcher its = board();
+        JobWatcher its = watcher();
         if (its == null || sharing == null) {
             return false;
         }
         FairShareScheduler scheduler = sharing.scheduler();
-        return scheduler.hasTasksIn(this) || line.freeCapacity() == 0 && (!scheduler.isContested() || its.hasOffer());
+        return scheduler.hasTasksIn(this)
+                || taskQueue.freeCapacity() == 0 && (!scheduler.isContested() || its.hasOffer());
     }
 
     /** Stops or resumes requesting tasks. The session and the leased tasks are not affected. Calls must not overlap. */
@@ -185,20 +188,20 @@ final class SpaceTaskFeed {
                 return;
             }
             isAsking = is;
-            its = board;
+            its = watcher;
         }
         if (its != null && is) {
             its.reopen();
         }
-        if (its != null && (!is || its != board())) { // the connection may have been lost meanwhile
+        if (its != null && (!is || its != watcher())) { // the connection may have been lost meanwhile
             its.close();
         }
         adjust();
         busyWatcher().ifPresent(JobWatcher::updateSoon);
     }
 
-    private synchronized @Nullable JobWatcher board() {
-        return board;
+    private synchronized @Nullable JobWatcher watcher() {
+        return watcher;
     }
 
     /** Connects on a new thread, unless the feed is connected or is pausing after a failure. */
@@ -230,9 +233,9 @@ final class SpaceTaskFeed {
             unwanted = closed;
             if (!closed && fresh != null) {
                 client = fresh;
-                board = sharing == null ? null : new JobWatcher(this, fresh, sharing, javas);
-                if (board != null && !isAsking) {
-                    board.close();
+                watcher = sharing == null ? null : new JobWatcher(this, fresh, sharing, javas);
+                if (watcher != null && !isAsking) {
+                    watcher.close();
                 }
                 lastWarning = "";
                 connectAtNanos = System.nanoTime();
@@ -267,8 +270,8 @@ final class SpaceTaskFeed {
         }
     }
 
-    /** Starts or withdraws takes so that their number matches the free capacity of the task queue. */
-    void adjust() {
+    @Override
+    public void adjust() {
         SpaceClient at;
         synchronized (this) {
             at = closed || !isAsking ? null : client;
@@ -279,7 +282,7 @@ final class SpaceTaskFeed {
         }
         boolean isPicked = sharing != null
                 && (sharing.scheduler().hasChoice() || sharing.scheduler().isSelective());
-        int room = isPicked ? 0 : Math.min(MAX_PENDING_TAKES, line.freeCapacity());
+        int room = isPicked ? 0 : Math.min(MAX_PENDING_TAKES, taskQueue.freeCapacity());
         usualTakes.withdrawBeyond(room);
         adjustGuests(at);
         // The take for a further JDK stays when the worker is full, so that it adds no cost to other tasks. Takes are
@@ -295,10 +298,10 @@ final class SpaceTaskFeed {
 
     /** The blocked tasks may never finish: their masters may have died, or they may be deadlocked. */
     private void adjustGuests(SpaceClient at) {
-        Set<UUID> saturating = line.saturatingJobs();
+        Set<UUID> saturating = taskQueue.saturatingJobs();
         if (!saturating.isEmpty()) {
             saturating = new HashSet<>(saturating);
-            saturating.addAll(line.declinedJobs());
+            saturating.addAll(taskQueue.declinedJobs());
         }
         synchronized (guestTakes) {
             if (!saturating.equals(saturatingJobs)) {
@@ -322,7 +325,7 @@ final class SpaceTaskFeed {
 
     private boolean takenAsGuest(LeasedTask task) {
         hasTaken = true;
-        boolean fits = line.offerGuest(task);
+        boolean fits = taskQueue.offerGuest(task);
         if (!fits) {
             task.release();
         }
@@ -350,7 +353,7 @@ final class SpaceTaskFeed {
      */
     boolean taken(LeasedTask task) {
         hasTaken = true;
-        boolean fits = line.offer(task);
+        boolean fits = taskQueue.offer(task);
         if (fits) {
             adjust(); // with many slots, not all takes are outstanding at once
         } else {
@@ -377,62 +380,27 @@ final class SpaceTaskFeed {
         }
         stopLeasedTasks();
         withdrawTakes();
-        leaveBoard();
+        closeWatcher();
         jobs.forget();
         which.close();
     }
 
     private void stopLeasedTasks() {
-        for (LeasedTask task : line.leasedTasks()) {
+        for (LeasedTask task : taskQueue.leasedTasks()) {
             if (task.feed() == this) {
                 task.stop(LeasedTask.StopReason.LOST);
             }
         }
     }
 
-    /** Returns the client, or null while disconnected. */
-    synchronized @Nullable SpaceClient client() {
+    @Override
+    public synchronized @Nullable SpaceClient client() {
         return client;
     }
 
-    /** Returns the jobs of this space whose tasks this worker runs. */
-    ActiveJobRegistry jobs() {
+    @Override
+    public ActiveJobRegistry jobs() {
         return jobs;
-    }
-
-    /** See {@link StackReporter#watch}. */
-    void watchForStackRequests(LeasedTask task) {
-        SpaceClient at = client();
-        UUID id = task.entry().job;
-        ActiveJob job = id == null ? null : jobs.known(id);
-        if (at != null && job != null) {
-            job.stacks().watch(at);
-        }
-    }
-
-    /** Starts watching for the task's cancellation, and writes an entry that shows which worker is running the task. */
-    void watch(LeasedTask task) {
-        SpaceClient at = client();
-        QueuedTaskEntry entry = task.entry();
-        if (at == null || entry.job == null || entry.number == null) {
-            return;
-        }
-        ActiveJob job = jobs.known(entry.job);
-        if (job != null) {
-            task.marker().write(at, job, entry.number, worker);
-        }
-        if (job == null || !job.awaitsFirstCancellation(at, () -> watchEachTaskOf(job, at))) {
-            task.watchForCancellation(at);
-        }
-    }
-
-    private void watchEachTaskOf(ActiveJob job, SpaceClient at) {
-        for (LeasedTask task : line.leasedTasks()) {
-            boolean isOfJob = task.feed() == this && job.id().equals(task.entry().job);
-            if (isOfJob && !job.isOver() && task.marker().wasRequested() && task.isUnwatched()) {
-                task.watchForCancellation(at);
-            }
-        }
     }
 
     /** Stops requesting tasks. */
@@ -441,7 +409,7 @@ final class SpaceTaskFeed {
             closed = true;
         }
         withdrawTakes();
-        leaveBoard();
+        closeWatcher();
     }
 
     /** Closes the session, which returns all tasks that are still leased through it to the space. */
@@ -464,8 +432,8 @@ final class SpaceTaskFeed {
         return address.toString();
     }
 
-    /** Records how long the space took to confirm a result. */
-    void recordRoundTrip(long nanos) {
-        line.recordRoundTrip(nanos);
+    @Override
+    public void recordRoundTrip(long nanos) {
+        taskQueue.recordRoundTrip(nanos);
     }
 }

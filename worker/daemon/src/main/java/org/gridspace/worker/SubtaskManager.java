@@ -25,17 +25,17 @@ final class SubtaskManager {
     private final QueuedTaskEntry parent;
 
     private final @Nullable SpaceClient client;
-    private final TaskQueue line;
+    private final TaskQueue taskQueue;
     private final long parentId = random();
     private @Nullable StandingLock livenessLock;
 
     /** @param parent the running task */
-    SubtaskManager(LeasedTask parent, @Nullable SpaceClient client, TaskQueue line) {
+    SubtaskManager(LeasedTask parent, @Nullable SpaceClient client, TaskQueue taskQueue) {
         this.held = parent;
         this.parent = parent.entry();
 
         this.client = client;
-        this.line = line;
+        this.taskQueue = taskQueue;
     }
 
     private static long random() {
@@ -71,7 +71,7 @@ final class SubtaskManager {
                 return CompletableFuture.failedFuture(
                         new IllegalStateException("cannot handle the subtask: the worker is not connected to a space"));
             }
-            line.parentBegins().forEach(LeasedTask::release);
+            taskQueue.parentBegins().forEach(LeasedTask::release);
             own = parentLock(client, parentId);
             livenessLock = own;
         }
@@ -104,7 +104,7 @@ final class SubtaskManager {
     /** Stops all subtasks, on whichever worker they run. Called when the parent has ended. */
     void end() {
         if (livenessLock != null) {
-            line.parentEnds();
+            taskQueue.parentEnds();
             livenessLock.close();
             clear();
         }

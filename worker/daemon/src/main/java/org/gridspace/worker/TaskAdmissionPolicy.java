@@ -31,6 +31,22 @@ final class TaskAdmissionPolicy {
     private final boolean isAlone;
     private final @Nullable OwnerSecret secret;
 
+    /** The part of a worker's configuration that decides whose tasks it accepts. */
+    interface Settings {
+        /** Returns the sandbox level that was set explicitly, or null. */
+        @Nullable
+        SandboxLevel sandbox();
+
+        /** Returns whether the worker serves only the program that started it. */
+        boolean alone();
+
+        /** Returns the file of the owner's secret. */
+        Path secret();
+
+        /** Returns the secret by which the worker recognizes its owner's tasks. */
+        OwnerSecret loadSecret() throws IOException;
+    }
+
     private TaskAdmissionPolicy(
             SandboxDemand level, boolean acceptsUntrusted, boolean isAlone, @Nullable OwnerSecret secret) {
         this.level = level;
@@ -45,7 +61,7 @@ final class TaskAdmissionPolicy {
      * @param held whether that level enforces the whole policy file against untrusted tasks; if not, no command-line
      *     option admits them
      */
-    static TaskAdmissionPolicy at(SandboxLevel level, boolean held, List<String> missing, WorkerConfig config) {
+    static TaskAdmissionPolicy at(SandboxLevel level, boolean held, List<String> missing, Settings config) {
         OwnerSecret secret = null;
         try {
             secret = config.loadSecret();
@@ -81,7 +97,7 @@ final class TaskAdmissionPolicy {
     }
 
     /** Creates the policy for tasks that run at a level other than the worker's default one, without logging it. */
-    static TaskAdmissionPolicy quietly(SandboxLevel level, boolean held, WorkerConfig config) {
+    static TaskAdmissionPolicy quietly(SandboxLevel level, boolean held, Settings config) {
         OwnerSecret secret = null;
         try {
             secret = config.loadSecret();
@@ -104,7 +120,7 @@ final class TaskAdmissionPolicy {
     }
 
     /** A program's private worker can read that program's files, so it does not accept tasks of other users. */
-    private static boolean areUntrustedAccepted(SandboxLevel level, WorkerConfig config) {
+    private static boolean areUntrustedAccepted(SandboxLevel level, Settings config) {
         return !config.alone() && (level == SandboxLevel.FULL || config.sandbox() != null);
     }
 

@@ -29,7 +29,9 @@ final class TaskOutcomeCounters {
         lost.increment();
     }
 
-    WorkerStats stats(int inHand, int children) {
-        return new WorkerStats(done.sum(), failed.sum(), cancelled.sum(), refused.sum(), lost.sum(), inHand, children);
+    record Counts(long done, long failed, long cancelled, long refused, long lost) {}
+
+    Counts counts() {
+        return new Counts(done.sum(), failed.sum(), cancelled.sum(), refused.sum(), lost.sum());
     }
 }

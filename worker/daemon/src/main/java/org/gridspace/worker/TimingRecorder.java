@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskTiming;
 import org.jspecify.annotations.Nullable;
 
@@ -51,16 +52,16 @@ final class TimingRecorder {
 
     /**
      * Starts the timer of a task that a slot has begun at the given time. */
-    synchronized void begin(LeasedTask task, UUID job, long startNanos) {
+    synchronized void begin(
+            AttemptTimer timer, TimingDestination space, QueuedTaskEntry leased, UUID job, long startNanos) {
 
         JobTimingWriter writer = writers.get(job);
-        if (writer == null || writer.feed() != task.feed()) {
-            writer = new JobTimingWriter(
-                    this, task.feed(), job, new TimingSeries(job, worker, slots, nextSeries++), threads);
+        if (writer == null || writer.space() != space) {
+            writer = new JobTimingWriter(this, space, job, new TimingSeries(job, worker, slots, nextSeries++), threads);
             writers.put(job, writer);
         }
-        task.timer().begin(writer, acquireSlot(), task.entry(), startNanos);
-        writer.onBegun(task.timer());
+        timer.begin(writer, acquireSlot(), leased, startNanos);
+        writer.onBegun(timer);
     }
 
     private int acquireSlot() {
@@ -88,9 +89,9 @@ final class TimingRecorder {
         });
     }
 
-    /** Returns whether timings for the feed's space are being written, or will be written shortly. */
-    boolean isWritingTo(SpaceTaskFeed feed) {
-        return writers.values().stream().anyMatch(writer -> writer.feed() == feed && writer.isWriting());
+    /** Returns whether timings for the space are being written, or will be written shortly. */
+    boolean isWritingTo(TimingDestination space) {
+        return writers.values().stream().anyMatch(writer -> writer.space() == space && writer.isWriting());
     }
 
     /** Writes the last reports. The future completes when the spaces have answered. */

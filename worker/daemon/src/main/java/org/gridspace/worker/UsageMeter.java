@@ -31,7 +31,7 @@ final class UsageMeter {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final UsageLedger ledger;
-    private final TaskQueue line;
+    private final TaskQueue taskQueue;
     private final TaskRunnerProvider runners;
     private final AtomicBoolean isChanged = new AtomicBoolean();
     private final AtomicBoolean isMetering = new AtomicBoolean();
@@ -42,15 +42,15 @@ final class UsageMeter {
     private volatile long meteredAtNanos = System.nanoTime();
     private volatile boolean wasRunning;
 
-    UsageMeter(UsageLedger ledger, TaskQueue line, TaskRunnerProvider runners) {
+    UsageMeter(UsageLedger ledger, TaskQueue taskQueue, TaskRunnerProvider runners) {
         this.ledger = ledger;
-        this.line = line;
+        this.taskQueue = taskQueue;
         this.runners = runners;
     }
 
     /** Returns whether {@link #meter} may have any usage to record. */
     boolean isBusy() {
-        return wasRunning || line.size() > 0 || runners.mayHaveUsed();
+        return wasRunning || taskQueue.size() > 0 || runners.mayHaveUsed();
     }
 
     /** Charges the usage since the previous call. Queries the operating system. */
@@ -66,9 +66,9 @@ final class UsageMeter {
             Map<ActiveJob, Long> used = new HashMap<>(runners.used());
             running.forEach((job, tasks) -> used.merge(job, (long) (tasks * slotNanos), Math::max));
             long now = System.currentTimeMillis();
-            used.forEach((job, its) -> ledger.charge(job.card().owner(), job.id(), its / NANOS_PER_MILLI, now));
+            used.forEach((job, its) -> ledger.charge(job.descriptor().owner(), job.id(), its / NANOS_PER_MILLI, now));
             Map<Owner, Integer> byOwner = new HashMap<>();
-            running.forEach((job, tasks) -> byOwner.merge(job.card().owner(), tasks, Integer::sum));
+            running.forEach((job, tasks) -> byOwner.merge(job.descriptor().owner(), tasks, Integer::sum));
             ledger.running(byOwner, now);
             wasRunning = !running.isEmpty();
             isChanged.compareAndSet(false, !used.isEmpty());
@@ -79,7 +79,7 @@ final class UsageMeter {
 
     private Map<ActiveJob, Integer> running(long nanos) {
         Map<ActiveJob, Integer> running = new HashMap<>();
-        for (LeasedTask task : line.leasedTasks()) {
+        for (LeasedTask task : taskQueue.leasedTasks()) {
             UUID id = task.entry().job;
             ActiveJob job = id == null || task.ranNanos(nanos) == 0
                     ? null
@@ -98,7 +98,7 @@ final class UsageMeter {
     void replacedProcess(ActiveJob job) {
         Long taskMillis = job.taskMillis();
         if (taskMillis != null) {
-            ledger.beginTurn(job.card().owner(), job.id(), taskMillis, System.currentTimeMillis());
+            ledger.beginTurn(job.descriptor().owner(), job.id(), taskMillis, System.currentTimeMillis());
         }
     }
 
@@ -106,7 +106,7 @@ final class UsageMeter {
     void ended(ActiveJob job, long nanos) {
         job.recordTaskDuration(nanos);
         if (nanos >= MIN_REPORTED_TASK_NANOS) {
-            ledger.ended(job.card().owner(), nanos / NANOS_PER_MILLI);
+            ledger.ended(job.descriptor().owner(), nanos / NANOS_PER_MILLI);
         }
     }
 

@@ -49,9 +49,10 @@ public record WorkerConfig(
         @Nullable String rights,
         @Nullable OwnerSecret programSecret,
         MachineSharingSettings lending,
-        Confinement confinement) {
+        Confinement confinement)
+        implements TaskAdmissionPolicy.Settings {
     /** Maximum number of slots of one worker. */
-    public static final int MAX_SLOTS = 512;
+    public static final int MAX_SLOTS = WorkerLimits.MAX_SLOTS;
 
     private static final Duration DEFAULT_TASK_LEASE = Duration.ofSeconds(10);
 
@@ -272,8 +273,8 @@ public record WorkerConfig(
         return programSecret != null;
     }
 
-    /** Returns the secret by which the worker recognizes its owner's tasks. */
-    OwnerSecret loadSecret() throws IOException {
+    @Override
+    public OwnerSecret loadSecret() throws IOException {
         return programSecret != null ? programSecret : OwnerSecret.load(secret);
     }
 

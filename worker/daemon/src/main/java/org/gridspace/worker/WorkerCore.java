@@ -29,8 +29,6 @@ import org.gridspace.worker.share.UsageLedger;
  * renews their leases and runs them in slots. Thread-safe.
  */
 final class WorkerCore {
-    /** Maximum number of extra tasks that may run in place of blocked tasks. */
-    static final int MAX_EXTRA_TASKS = 64;
 
     private static final Logger LOG = System.getLogger(WorkerCore.class.getName());
     private static final long BEAT_MILLIS = 250;
@@ -55,7 +53,7 @@ final class WorkerCore {
     private final UsageMeter usageMeter;
     private final TimingRecorder timings;
     private final JobWatcher.Context sharing;
-    private final TaskQueue line;
+    private final TaskQueue taskQueue;
     private final OverdueTaskMonitor overdueTasks;
     private final TaskRunnerProvider runners;
     private final FaultHandler faults;
@@ -86,30 +84,34 @@ final class WorkerCore {
      * @param answers an executor from {@link #newBlockingExecutor}; it is closed with this object, as are the runners
      */
     WorkerCore(
-            Identity worker, TaskQueue line, TaskRunnerProvider runners, FaultHandler faults, ExecutorService answers) {
+            Identity worker,
+            TaskQueue taskQueue,
+            TaskRunnerProvider runners,
+            FaultHandler faults,
+            ExecutorService answers) {
         this.faults = faults;
         this.name = worker.name;
         this.leasePolicy = worker.leasePolicy;
-        this.line = line;
+        this.taskQueue = taskQueue;
         this.runners = runners;
         this.answers = answers;
-        overdueTasks = new OverdueTaskMonitor(line, heartbeat, this::refill);
-        usageMeter = new UsageMeter(worker.ledger, line, runners);
-        timings = new TimingRecorder(name, line.slots(), answers);
-        feeds = new SpaceFeeds(line, timings, answers);
+        overdueTasks = new OverdueTaskMonitor(taskQueue, heartbeat, this::refill);
+        usageMeter = new UsageMeter(worker.ledger, taskQueue, runners);
+        timings = new TimingRecorder(name, taskQueue.slots(), answers);
+        feeds = new SpaceFeeds(taskQueue, timings, answers);
         sharing = new JobWatcher.Context(
-                new FairShareScheduler(line, worker.ledger, this::refill),
-                new OfferPublisher(name, worker.has, line, runners, counters),
+                new FairShareScheduler(taskQueue, worker.ledger, this::refill),
+                new OfferPublisher(name, worker.has, taskQueue, runners, counters),
                 usageMeter,
                 faults.reporter(),
                 answers);
         slotThreads = new SlotThreads(new Slot(new Slot.Context(
                 name,
-                line,
+                taskQueue,
                 runners,
                 new TaskOutputLog(),
                 counters,
-                new BlockedTaskMonitor(line, heartbeat, this::grow),
+                new BlockedTaskMonitor(taskQueue, heartbeat, this::grow),
                 overdueTasks,
                 new TaskCommitter(name, counters, answers),
                 usageMeter,
@@ -123,8 +125,8 @@ final class WorkerCore {
      * Creates a task queue for the given number of slots. {@code room} is the number of tasks that fit into memory at
      * the same time.
      */
-    static TaskQueue line(int slots, int room, boolean takesAhead) {
-        int more = Math.min(MAX_EXTRA_TASKS, room - slots);
+    static TaskQueue taskQueue(int slots, int room, boolean takesAhead) {
+        int more = Math.min(WorkerLimits.MAX_EXTRA_TASKS, room - slots);
         int guests = Math.min(slots, (more + 2) / 4);
         return new TaskQueue(slots, slots + more - guests, guests, takesAhead);
     }
@@ -146,13 +148,15 @@ final class WorkerCore {
     }
 
     void begin() {
-        slotThreads.ensureAtLeast(line.runLimit());
+        slotThreads.ensureAtLeast(taskQueue.runLimit());
         heartbeat.scheduleWithFixedDelay(() -> runLogged(this::beat), BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the worker's statistics, with the given number of sandbox processes. */
     WorkerStats stats(int children) {
-        return counters.stats(line.size(), children);
+        TaskOutcomeCounters.Counts now = counters.counts();
+        return new WorkerStats(
+                now.done(), now.failed(), now.cancelled(), now.refused(), now.lost(), taskQueue.size(), children);
     }
 
     /** Implements {@link WorkerNode#phaseTimes}. */
@@ -168,7 +172,7 @@ final class WorkerCore {
     void serve(WantedSpaces wanted, List<TaskJdk> javas) {
         feeds.serve(
                 wanted,
-                space -> new SpaceTaskFeed(space.proxy(), name, line, runners::end, javas, leasePolicy, sharing));
+                space -> new SpaceTaskFeed(space.proxy(), name, taskQueue, runners::end, javas, leasePolicy, sharing));
     }
 
     /** Takes tasks from the given spaces, whether or not they have demand. */
@@ -183,7 +187,7 @@ final class WorkerCore {
 
     /** Starts one more task, because a running task is blocked. */
     private void grow() {
-        slotThreads.ensureAtLeast(line.runLimit() + 1); // one extra thread for a guest task
+        slotThreads.ensureAtLeast(taskQueue.runLimit() + 1); // one extra thread for a guest task
         refill();
     }
 
@@ -215,20 +219,20 @@ final class WorkerCore {
      * needed.
      */
     void suspend(boolean is) {
-        line.suspend(is).forEach(LeasedTask::release);
+        taskQueue.suspend(is).forEach(LeasedTask::release);
         refill();
         giveBackIfSuspended();
     }
 
     /** Implements {@link WorkerNode#retire}. */
     void retire() {
-        line.close().forEach(LeasedTask::release);
+        taskQueue.close().forEach(LeasedTask::release);
         refill();
     }
 
     private void giveBackIfSuspended() {
-        if (line.isSuspended() && (line.size() > 0 || runners.mayHaveUsed())) {
-            line.leasedTasks().forEach(task -> task.stop(LeasedTask.StopReason.WORKER_ENDS));
+        if (taskQueue.isSuspended() && (taskQueue.size() > 0 || runners.mayHaveUsed())) {
+            taskQueue.leasedTasks().forEach(task -> task.stop(LeasedTask.StopReason.WORKER_ENDS));
             runners.releaseIdle();
         }
     }
@@ -241,21 +245,21 @@ final class WorkerCore {
     private void beat() {
         DualClockTime moment = DualClockTime.now();
         long now = moment.nanos();
-        emptyBeats = line.size() == 0 && !runners.mayHaveUsed() ? emptyBeats + 1 : 0;
+        emptyBeats = taskQueue.size() == 0 && !runners.mayHaveUsed() ? emptyBeats + 1 : 0;
         if (emptyBeats > IDLE_AFTER_BEATS && emptyBeats % IDLE_BEAT_DIVISOR != 0) {
             return;
         }
         renewLeases(moment);
-        for (LeasedTask task : line.leasedTasks()) {
+        for (LeasedTask task : taskQueue.leasedTasks()) {
             task.sendOutput();
             if (task.ranNanos(now) > WATCH_NANOS && task.isUnwatched()) {
-                task.feed().watch(task);
+                task.feed().jobs().watch(task, name);
             }
             if (task.ranNanos(now) > STACKS_NANOS) {
-                task.feed().watchForStackRequests(task);
+                task.feed().jobs().watchForStackRequests(task);
             }
         }
-        if (line.size() > 0) {
+        if (taskQueue.size() > 0) {
             overdueTasks.wake();
         }
         if (now - jobsCheckedAtNanos > JOB_CHECK_NANOS) {
@@ -272,12 +276,12 @@ final class WorkerCore {
         timings.beat(now);
         startUpkeep();
         giveBackIfSuspended();
-        slotThreads.ensureAtLeast(line.runLimit());
+        slotThreads.ensureAtLeast(taskQueue.runLimit());
         refill();
     }
 
     private void renewLeases(DualClockTime now) {
-        List<RenewedLease> leases = line.leasedTasks().stream()
+        List<RenewedLease> leases = taskQueue.leasedTasks().stream()
                 .map(LeasedTask::leaseToRenew)
                 .filter(Objects::nonNull)
                 .toList();
@@ -319,9 +323,9 @@ final class WorkerCore {
         }
         faults.journal().close();
         List<CompletableFuture<Void>> released = new ArrayList<>();
-        line.close().forEach(task -> released.add(task.release()));
+        taskQueue.close().forEach(task -> released.add(task.release()));
         feeds.stopAsking();
-        line.leasedTasks().forEach(task -> task.stop(LeasedTask.StopReason.WORKER_ENDS));
+        taskQueue.leasedTasks().forEach(task -> task.stop(LeasedTask.StopReason.WORKER_ENDS));
         slotThreads.end(SLOTS_END_MILLIS); // waits for the tasks that were just stopped
         heartbeat.shutdownNow();
         released.add(timings.stop().exceptionally(failure -> null));

@@ -33,7 +33,7 @@ final class WorkerHealth {
     private static final int MAX_LISTED_JOBS = 5;
     private static final int MAX_TEXT = 500;
 
-    private final TaskQueue line;
+    private final TaskQueue taskQueue;
     private final Runnable onChange;
     private final Map<UUID, JobFaults> jobs = new ConcurrentHashMap<>();
     private final AtomicBoolean isReviewing = new AtomicBoolean();
@@ -55,8 +55,8 @@ final class WorkerHealth {
     }
 
     /** @param onChange called when {@link #generalFault} or {@link #declinedJobs} has changed; never with a lock held */
-    WorkerHealth(TaskQueue line, Runnable onChange) {
-        this.line = line;
+    WorkerHealth(TaskQueue taskQueue, Runnable onChange) {
+        this.taskQueue = taskQueue;
         this.onChange = onChange;
     }
 
@@ -66,9 +66,9 @@ final class WorkerHealth {
             if (general == null) {
                 LOG.log(Level.ERROR, "Giving tasks back until the worker has recovered: " + fault.reason());
             }
-            if (general == null || line.isOpen()) {
+            if (general == null || taskQueue.isOpen()) {
                 generalPauseMillis = PAUSE_MILLIS.after(generalPauseMillis);
-                line.pause(generalPauseMillis);
+                taskQueue.pause(generalPauseMillis);
             }
             general = fault;
         }
@@ -91,12 +91,12 @@ final class WorkerHealth {
         if (its.byTask.size() >= MAX_TASKS_PER_JOB) {
             its.byTask.clear();
         }
-        boolean isRecheck = fault.equals(its.byTask.put(keyOf(task), fault));
+        boolean isRecheck = fault.equals(its.byTask.put(FileDamageDetector.keyOf(task), fault));
         its.latest = fault;
         its.recordedAtNanos = System.nanoTime();
-        if (!line.declines(job)) { // several slots may meet the same fault
+        if (!taskQueue.declines(job)) { // several slots may meet the same fault
             its.pauseMillis = isRecheck ? its.pauseMillis : PAUSE_MILLIS.after(its.pauseMillis);
-            line.decline(job, isRecheck ? RECHECK_MILLIS : its.pauseMillis);
+            taskQueue.decline(job, isRecheck ? RECHECK_MILLIS : its.pauseMillis);
         }
     }
 
@@ -109,7 +109,7 @@ final class WorkerHealth {
         }
         WorkerFault earlier;
         synchronized (this) {
-            earlier = its.byTask.get(keyOf(task));
+            earlier = its.byTask.get(FileDamageDetector.keyOf(task));
         }
         return earlier != null && earlier.persists() ? earlier : null;
     }
@@ -117,7 +117,7 @@ final class WorkerHealth {
     /** Records that a task of the job has run without a fault. May block. */
     void recordSuccess(UUID job) {
         JobFaults its = jobs.get(job);
-        if (its == null || line.declines(job)) {
+        if (its == null || taskQueue.declines(job)) {
             return;
         }
         WorkerFault latest = its.latest;
@@ -147,7 +147,7 @@ final class WorkerHealth {
             }
             jobs.forEach((job, its) -> {
                 WorkerFault latest = its.latest;
-                if (latest != null && !line.declines(job) && latest.isOver()) {
+                if (latest != null && !taskQueue.declines(job) && latest.isOver()) {
                     recovered(its, latest);
                 }
             });
@@ -165,7 +165,7 @@ final class WorkerHealth {
         synchronized (this) {
             general = null;
             generalPauseMillis = 0;
-            line.pause(0);
+            taskQueue.pause(0);
         }
         LOG.log(Level.INFO, "The worker has recovered and accepts tasks again");
         onChange.run();
@@ -222,11 +222,6 @@ final class WorkerHealth {
             reported = declined;
             onChange.run();
         }
-    }
-
-    /** Identifies a task or subtask within its job. */
-    static String keyOf(QueuedTaskEntry task) {
-        return task.number + " " + task.subtask;
     }
 
     private static String text(WorkerFault fault) {

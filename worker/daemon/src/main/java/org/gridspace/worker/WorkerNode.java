@@ -107,9 +107,9 @@ public final class WorkerNode implements AutoCloseable {
                             + " every task can read and change this user's files and use the network."
                             + " Remove the option unless you trust everyone who can submit jobs");
         }
-        TaskQueue line = WorkerCore.line(config.slots(), sandbox.maxProcesses(), true);
+        TaskQueue taskQueue = WorkerCore.taskQueue(config.slots(), sandbox.maxProcesses(), true);
         ExecutorService answers = WorkerCore.newBlockingExecutor();
-        processPool = sandbox.runners(config, line::runLimit, answers);
+        processPool = sandbox.runners(config, taskQueue::runLimit, answers);
         ledgerPersister = new LedgerPersister(config);
         var allowance = new OwnerAllowance(profile, config.memory(), config.slots());
         has = Map.of(
@@ -128,11 +128,11 @@ public final class WorkerNode implements AutoCloseable {
                         .told());
         Path records = config.alone() ? UserFolder.cache() : LedgerPersister.stateFolder(config);
         var journal = new CrashJournal(records.resolve("running"), CrashJournal.currentBoot(), id.toString());
-        FaultHandler faults = FaultHandler.create(id.toString(), line, journal, this::announce);
+        FaultHandler faults = FaultHandler.create(id.toString(), taskQueue, journal, this::announce);
         health = faults.health();
         core = new WorkerCore(
                 new WorkerCore.Identity(id.toString(), has, config.leasePolicy(profile), ledgerPersister.ledger()),
-                line,
+                taskQueue,
                 processPool,
                 faults,
                 answers);
@@ -192,7 +192,7 @@ public final class WorkerNode implements AutoCloseable {
                         config.policy(),
                         config.sandbox(),
                         config.slots(),
-                        config.slots() + WorkerCore.MAX_EXTRA_TASKS + JobProcessPool.SPARE,
+                        config.slots() + WorkerLimits.MAX_EXTRA_TASKS + JobProcessPool.SPARE,
                         config.memory(),
                         conditions.isIdleOnly() ? ProcessPriority.LOWEST : ProcessPriority.USUAL,
                         keepsInputs,

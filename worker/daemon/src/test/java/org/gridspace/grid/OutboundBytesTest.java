@@ -220,7 +220,7 @@ class OutboundBytesTest {
                     new JobInputStore(UUID.randomUUID(), client, timer, null, null),
                     new UploadedClassPathCache(new ClassPathHashCache(folder.resolve("cache"))),
                     new PrivateFolders(List.of(home.resolve("gridspace")), home, home));
-            publisher = new ClassPathPublisher(uploader, options, false, key);
+            publisher = new ClassPathPublisher(uploader, JobMaster.settingsOf(options, false), false, key);
         }
 
         PackedTask pack() throws ReflectiveOperationException {

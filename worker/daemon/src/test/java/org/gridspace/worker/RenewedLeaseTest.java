@@ -185,12 +185,12 @@ class RenewedLeaseTest {
         var space = new RemoteSpace(server.address());
         HostedGrid master = HostedGrid.around(space, (code, loader) -> {});
         opened.push(master::close);
-        TaskQueue line = WorkerCore.line(3, 3, false);
+        TaskQueue taskQueue = WorkerCore.taskQueue(3, 3, false);
         var core = new WorkerCore(
                 new WorkerCore.Identity("w", Map.of("slots", "3"), policy, new UsageLedger(Map.of())),
-                line,
+                taskQueue,
                 new InProcessWorker.InProcessRunners(task -> new EndlessRunner(new CompletableFuture<>())),
-                FaultHandler.create("w", line, new CrashJournal(null, "", "w"), () -> {}),
+                FaultHandler.create("w", taskQueue, new CrashJournal(null, "", "w"), () -> {}),
                 WorkerCore.newBlockingExecutor());
         opened.push(core::close);
         opened.push(core::stop);

@@ -79,7 +79,7 @@ class SpaceTaskFeedTest {
     }
 
     private final UUID job = UUID.randomUUID();
-    private final TaskQueue line = new TaskQueue(2, 2, 0);
+    private final TaskQueue taskQueue = new TaskQueue(2, 2, 0);
     private final AtomicInteger taken = new AtomicInteger();
     private final AtomicInteger blockingReads = new AtomicInteger();
     private volatile boolean full = true;
@@ -153,7 +153,7 @@ class SpaceTaskFeedTest {
         feed = new SpaceTaskFeed(
                 new RemoteSpace(server.address()),
                 "w",
-                line,
+                taskQueue,
                 job -> {},
                 List.of(new FakeJdk(17, 21), new FakeJdk(22, 25)),
                 TaskLeasePolicy.of(HOLD_MILLIS),
@@ -183,13 +183,13 @@ class SpaceTaskFeedTest {
     void adjust_spaceThatLetsNobodyWait_keepsWhatItHas_andAsksAgain() throws Exception {
         write(1);
         feed.connectIfDue(System.nanoTime());
-        LeasedTask first = line.take();
+        LeasedTask first = taskQueue.take();
         await().until(() -> taken.get() > 1);
         full = false;
         write(2);
         await().until(() -> {
             feed.adjust(); // as the heartbeat does
-            return line.size() == 2;
+            return taskQueue.size() == 2;
         });
         assertThat(first.stopped()).isNull();
     }
@@ -206,7 +206,7 @@ class SpaceTaskFeedTest {
         full = false;
         write(1);
         feed.connectIfDue(System.nanoTime());
-        line.take();
+        taskQueue.take();
         Logger log = Logger.getLogger("org.gridspace");
         Level level = log.getLevel();
         log.setLevel(Level.INFO);
@@ -223,8 +223,8 @@ class SpaceTaskFeedTest {
     }
 
     private int next() throws InterruptedException {
-        LeasedTask task = line.take();
-        line.done(task, TimeUnit.SECONDS.toNanos(1));
+        LeasedTask task = taskQueue.take();
+        taskQueue.done(task, TimeUnit.SECONDS.toNanos(1));
         feed.adjust(); // as a slot does
         return task.entry().number;
     }
@@ -270,7 +270,7 @@ class SpaceTaskFeedTest {
         full = false;
         write(1);
         feed.connectIfDue(System.nanoTime());
-        LeasedTask task = line.take();
+        LeasedTask task = taskQueue.take();
         TaskResultEntry result = new ResultEntryFactory(task.entry(), "w").failure(ResultEntry.Kind.THREW, "large");
         result.value = new byte[16 << 20];
         new TaskCommitter("w", new TaskOutcomeCounters(), Runnable::run).finish(task, result, HOLD_MILLIS);
@@ -292,7 +292,7 @@ class SpaceTaskFeedTest {
         SpaceLease life = master.write(spec, HOLD_MILLIS).get();
         write(1);
         feed.connectIfDue(System.nanoTime());
-        LeasedTask task = line.take();
+        LeasedTask task = taskQueue.take();
         assertThat(feed.jobs().find(job)).isPresent();
         long idle = TimeUnit.SECONDS.toNanos(30);
         long later = System.nanoTime() + 2 * idle;
@@ -322,9 +322,9 @@ class SpaceTaskFeedTest {
         write(1);
         feed.connectIfDue(System.nanoTime());
         var isOpenAtRefill = new CompletableFuture<Boolean>();
-        Runnable refill = () -> isOpenAtRefill.complete(line.isOpen());
+        Runnable refill = () -> isOpenAtRefill.complete(taskQueue.isOpen());
         var slot = new Thread(new Slot(
-                new Slot.Context("w", line, null, null, null, null, null, null, null, null, null, null, refill)));
+                new Slot.Context("w", taskQueue, null, null, null, null, null, null, null, null, null, null, refill)));
         slot.start();
         try {
             assertThat(isOpenAtRefill.get()).isFalse();
@@ -343,7 +343,7 @@ class SpaceTaskFeedTest {
         subtask.avoids = "";
         feed.connectIfDue(System.nanoTime());
         SpaceLease lease = master.write(subtask, HOLD_MILLIS).get();
-        LeasedTask task = line.take();
+        LeasedTask task = taskQueue.take();
         lease.renew(2_000);
         master.write(ControlEntry.cancelJob(job), 2_000).get();
 
@@ -354,7 +354,7 @@ class SpaceTaskFeedTest {
                 .get()
                 .isEmpty());
         task.release().get();
-        assertThat(line.take().entry().subtask).isEqualTo(7);
+        assertThat(taskQueue.take().entry().subtask).isEqualTo(7);
     }
 
     @Test
@@ -362,7 +362,7 @@ class SpaceTaskFeedTest {
         full = false;
         write(1);
         feed.connectIfDue(System.nanoTime());
-        LeasedTask task = line.take();
+        LeasedTask task = taskQueue.take();
 
         feed.close();
 
@@ -377,12 +377,12 @@ class SpaceTaskFeedTest {
         write(1);
         write(2);
         feed.connectIfDue(System.nanoTime());
-        List<LeasedTask> tasks = List.of(line.take(), line.take());
+        List<LeasedTask> tasks = List.of(taskQueue.take(), taskQueue.take());
         feed.jobs().find(job).orElseThrow();
         for (LeasedTask task : tasks) {
             task.begin(new IdleRunner());
-            feed.watch(task);
-            feed.watch(task); // as the next heartbeat does
+            feed.jobs().watch(task, feed.worker());
+            feed.jobs().watch(task, feed.worker()); // as the next heartbeat does
         }
         return tasks;
     }

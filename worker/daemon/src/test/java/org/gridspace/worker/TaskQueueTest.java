@@ -51,28 +51,28 @@ class TaskQueueTest {
 
     @Test
     void awaitSlots_twoTasksThatEachNeedBothSlots_runOneAfterTheOther() throws Exception {
-        var line = new TaskQueue(2, 4, 0);
-        line.offer(task());
-        line.offer(task());
-        LeasedTask first = line.take();
-        LeasedTask second = line.take();
-        var firstHasSlots = new FutureTask<>(() -> line.awaitSlots(first, 2));
+        var taskQueue = new TaskQueue(2, 4, 0);
+        taskQueue.offer(task());
+        taskQueue.offer(task());
+        LeasedTask first = taskQueue.take();
+        LeasedTask second = taskQueue.take();
+        var firstHasSlots = new FutureTask<>(() -> taskQueue.awaitSlots(first, 2));
         new Thread(firstHasSlots).start();
-        await().until(() -> line.runLimit() == 1);
+        await().until(() -> taskQueue.runLimit() == 1);
         assertThat(firstHasSlots).as("the second task is still running").isNotDone();
 
-        var secondHasSlots = new FutureTask<>(() -> line.awaitSlots(second, 2));
+        var secondHasSlots = new FutureTask<>(() -> taskQueue.awaitSlots(second, 2));
         new Thread(secondHasSlots).start();
         assertThat(firstHasSlots.get()).isTrue();
         assertThat(secondHasSlots).isNotDone();
 
-        line.done(first, LONG);
+        taskQueue.done(first, LONG);
         assertThat(secondHasSlots.get()).isTrue();
-        assertThat(line.freeCapacity()).isZero();
-        line.markBlocked(second);
-        assertThat(line.freeCapacity()).as("a blocked task keeps no slot").isEqualTo(2);
-        line.done(second, LONG);
-        assertThat(line.runLimit()).isEqualTo(2);
+        assertThat(taskQueue.freeCapacity()).isZero();
+        taskQueue.markBlocked(second);
+        assertThat(taskQueue.freeCapacity()).as("a blocked task keeps no slot").isEqualTo(2);
+        taskQueue.done(second, LONG);
+        assertThat(taskQueue.runLimit()).isEqualTo(2);
     }
 
     @Test
@@ -82,107 +82,107 @@ class TaskQueueTest {
 
     @Test
     void room_whenTasksAreShort_growsAndShrinksAgainWhenTheyAreLong() {
-        var line = new TaskQueue(2, 2, 0);
+        var taskQueue = new TaskQueue(2, 2, 0);
 
-        run(line, SHORT, 50);
-        assertThat(line.freeCapacity()).isEqualTo(10);
+        run(taskQueue, SHORT, 50);
+        assertThat(taskQueue.freeCapacity()).isEqualTo(10);
 
-        run(line, LONG, 1);
-        assertThat(line.freeCapacity()).isEqualTo(2);
+        run(taskQueue, LONG, 1);
+        assertThat(taskQueue.freeCapacity()).isEqualTo(2);
     }
 
     @Test
     void room_afterOneFullBatch_coversTheRoundTripToADistantSpace() {
-        var line = new TaskQueue(2, 2, 0);
-        run(line, LONG, 1);
+        var taskQueue = new TaskQueue(2, 2, 0);
+        run(taskQueue, LONG, 1);
         QueuedTaskEntry entry = QueuedTaskEntry.template(JOB, 0);
         entry.count = 2;
         entry.task = TaskBatch.encode(List.of(new byte[1], new byte[1]));
         LeasedTask batch = task();
         batch.open(
                 BatchProgress.of(entry, "worker", 1, new TaskOutcomeCounters()).orElseThrow());
-        line.offer(batch);
+        taskQueue.offer(batch);
 
-        line.done(batch, 100 * SHORT);
+        taskQueue.done(batch, 100 * SHORT);
 
-        assertThat(line.freeCapacity()).isEqualTo(4);
+        assertThat(taskQueue.freeCapacity()).isEqualTo(4);
     }
 
     @Test
     void stopPrefetching_returnsTheQueuedTasksAndLeavesNoRoom() throws InterruptedException {
-        var line = new TaskQueue(1, 1, 0);
+        var taskQueue = new TaskQueue(1, 1, 0);
         for (int i = 0; i < 20; i++) {
-            line.offer(task());
-            line.done(line.take(), SHORT);
+            taskQueue.offer(task());
+            taskQueue.done(taskQueue.take(), SHORT);
         }
-        line.offer(task());
-        line.take();
+        taskQueue.offer(task());
+        taskQueue.take();
         LeasedTask queued = task();
-        line.offer(queued);
-        assertThat(line.isPrefetching()).isTrue();
+        taskQueue.offer(queued);
+        assertThat(taskQueue.isPrefetching()).isTrue();
 
-        assertThat(line.stopPrefetching()).containsExactly(queued);
+        assertThat(taskQueue.stopPrefetching()).containsExactly(queued);
 
-        assertThat(line.isPrefetching()).isFalse();
-        assertThat(line.freeCapacity()).isZero();
+        assertThat(taskQueue.isPrefetching()).isFalse();
+        assertThat(taskQueue.freeCapacity()).isZero();
     }
 
-    private static void run(TaskQueue line, long nanos, int times) {
+    private static void run(TaskQueue taskQueue, long nanos, int times) {
         for (int i = 0; i < times; i++) {
             LeasedTask one = task();
-            assertThat(line.offer(one)).isTrue();
-            line.done(one, nanos);
+            assertThat(taskQueue.offer(one)).isTrue();
+            taskQueue.done(one, nanos);
         }
     }
 
     @Test
     void offer_beyondTheRoom_isRefused() {
-        var line = new TaskQueue(1, 1, 0);
+        var taskQueue = new TaskQueue(1, 1, 0);
 
-        assertThat(line.offer(task())).isTrue();
-        assertThat(line.offer(task())).isFalse();
-        assertThat(line.freeCapacity()).isZero();
-        assertThat(line.size()).isEqualTo(1);
+        assertThat(taskQueue.offer(task())).isTrue();
+        assertThat(taskQueue.offer(task())).isFalse();
+        assertThat(taskQueue.freeCapacity()).isZero();
+        assertThat(taskQueue.size()).isEqualTo(1);
     }
 
     @Test
     void impatient_ofTasksThatWaitedTooLong_takesThemOut() {
-        var line = new TaskQueue(2, 2, 0);
+        var taskQueue = new TaskQueue(2, 2, 0);
         LeasedTask one = task();
-        line.offer(one);
+        taskQueue.offer(one);
 
-        assertThat(line.removeOverdue(System.nanoTime())).isEmpty();
-        assertThat(line.removeOverdue(System.nanoTime() + LONG)).containsExactly(one);
-        assertThat(line.size()).isZero();
+        assertThat(taskQueue.removeOverdue(System.nanoTime())).isEmpty();
+        assertThat(taskQueue.removeOverdue(System.nanoTime() + LONG)).containsExactly(one);
+        assertThat(taskQueue.size()).isZero();
     }
 
     @Test
     void close_always_givesBackWhatWaitsAndTakesNoMore() throws Exception {
-        var line = new TaskQueue(2, 2, 0);
+        var taskQueue = new TaskQueue(2, 2, 0);
         LeasedTask running = task();
         LeasedTask waiting = task();
-        line.offer(running);
-        line.offer(waiting);
-        assertThat(line.take()).isSameAs(running);
+        taskQueue.offer(running);
+        taskQueue.offer(waiting);
+        assertThat(taskQueue.take()).isSameAs(running);
 
-        assertThat(line.close()).containsExactly(waiting);
-        assertThat(line.leasedTasks()).containsExactly(running);
-        assertThat(line.offer(task())).isFalse();
+        assertThat(taskQueue.close()).containsExactly(waiting);
+        assertThat(taskQueue.leasedTasks()).containsExactly(running);
+        assertThat(taskQueue.offer(task())).isFalse();
     }
 
     @Test
     void pause_forAWhile_leavesNoRoom() {
-        var line = new TaskQueue(2, 2, 0);
+        var taskQueue = new TaskQueue(2, 2, 0);
 
-        line.pause(60_000);
+        taskQueue.pause(60_000);
 
-        assertThat(line.freeCapacity()).isZero();
+        assertThat(taskQueue.freeCapacity()).isZero();
     }
 
-    private static LeasedTask offered(TaskQueue line, UUID job) throws Exception {
+    private static LeasedTask offered(TaskQueue taskQueue, UUID job) throws Exception {
         LeasedTask task = of(job);
-        assertThat(line.offer(task)).isTrue();
-        assertThat(line.take()).isSameAs(task);
+        assertThat(taskQueue.offer(task)).isTrue();
+        assertThat(taskQueue.take()).isSameAs(task);
         return task;
     }
 
@@ -193,63 +193,63 @@ class TaskQueueTest {
 
     @Test
     void rests_aRunningTask_makesRoomForOneMore() throws Exception {
-        var line = new TaskQueue(1, 2, 0);
-        LeasedTask first = offered(line, JOB);
-        assertThat(line.freeCapacity()).isZero();
+        var taskQueue = new TaskQueue(1, 2, 0);
+        LeasedTask first = offered(taskQueue, JOB);
+        assertThat(taskQueue.freeCapacity()).isZero();
 
-        assertThat(line.markBlocked(first)).isTrue();
-        assertThat(line.markBlocked(first)).isFalse();
+        assertThat(taskQueue.markBlocked(first)).isTrue();
+        assertThat(taskQueue.markBlocked(first)).isFalse();
 
-        assertThat(line.freeCapacity()).isEqualTo(1);
-        assertThat(line.stuck()).isEmpty();
-        LeasedTask second = offered(line, JOB);
-        line.markBlocked(second);
-        assertThat(line.freeCapacity()).isZero();
-        assertThat(line.stuck()).containsExactlyInAnyOrder(first, second);
+        assertThat(taskQueue.freeCapacity()).isEqualTo(1);
+        assertThat(taskQueue.stuck()).isEmpty();
+        LeasedTask second = offered(taskQueue, JOB);
+        taskQueue.markBlocked(second);
+        assertThat(taskQueue.freeCapacity()).isZero();
+        assertThat(taskQueue.stuck()).containsExactlyInAnyOrder(first, second);
     }
 
     @Test
     void goesOn_whileAnotherHasItsPlace_letsNoneBeginUntilOneHasEnded() throws Exception {
-        var line = new TaskQueue(1, 3, 0);
-        LeasedTask first = offered(line, JOB);
-        line.markBlocked(first);
-        LeasedTask second = offered(line, JOB);
-        line.markUnblocked(first);
+        var taskQueue = new TaskQueue(1, 3, 0);
+        LeasedTask first = offered(taskQueue, JOB);
+        taskQueue.markBlocked(first);
+        LeasedTask second = offered(taskQueue, JOB);
+        taskQueue.markUnblocked(first);
 
-        assertThat(line.freeCapacity()).isZero();
-        line.done(second, LONG);
-        assertThat(line.freeCapacity()).isZero();
-        line.done(first, LONG);
-        assertThat(line.freeCapacity()).isEqualTo(1);
+        assertThat(taskQueue.freeCapacity()).isZero();
+        taskQueue.done(second, LONG);
+        assertThat(taskQueue.freeCapacity()).isZero();
+        taskQueue.done(first, LONG);
+        assertThat(taskQueue.freeCapacity()).isEqualTo(1);
     }
 
     @Test
     void rests_aTaskThatHasEnded_changesNothing() throws Exception {
-        var line = new TaskQueue(1, 3, 0);
-        LeasedTask first = offered(line, JOB);
-        line.done(first, LONG);
+        var taskQueue = new TaskQueue(1, 3, 0);
+        LeasedTask first = offered(taskQueue, JOB);
+        taskQueue.done(first, LONG);
 
-        assertThat(line.markBlocked(first)).isFalse();
-        assertThat(line.freeCapacity()).isEqualTo(1);
+        assertThat(taskQueue.markBlocked(first)).isFalse();
+        assertThat(taskQueue.freeCapacity()).isEqualTo(1);
     }
 
     @Test
     void offerGuest_onlyWhileOthersTakeAllPlacesByWaiting_isTaken() throws Exception {
-        var line = new TaskQueue(1, 2, 1);
-        line.markBlocked(offered(line, JOB));
-        assertThat(line.saturatingJobs()).isEmpty();
-        assertThat(line.offerGuest(of(OTHER))).isFalse();
+        var taskQueue = new TaskQueue(1, 2, 1);
+        taskQueue.markBlocked(offered(taskQueue, JOB));
+        assertThat(taskQueue.saturatingJobs()).isEmpty();
+        assertThat(taskQueue.offerGuest(of(OTHER))).isFalse();
 
-        LeasedTask second = offered(line, JOB);
-        line.markBlocked(second);
-        assertThat(line.saturatingJobs()).containsExactly(JOB);
+        LeasedTask second = offered(taskQueue, JOB);
+        taskQueue.markBlocked(second);
+        assertThat(taskQueue.saturatingJobs()).containsExactly(JOB);
         LeasedTask guest = of(OTHER);
-        assertThat(line.offerGuest(guest)).isTrue();
-        assertThat(line.offerGuest(of(OTHER))).isFalse();
-        assertThat(line.take()).isSameAs(guest);
-        assertThat(line.freeCapacity()).isZero();
-        line.done(guest, LONG);
-        assertThat(line.saturatingJobs()).containsExactly(JOB);
+        assertThat(taskQueue.offerGuest(guest)).isTrue();
+        assertThat(taskQueue.offerGuest(of(OTHER))).isFalse();
+        assertThat(taskQueue.take()).isSameAs(guest);
+        assertThat(taskQueue.freeCapacity()).isZero();
+        taskQueue.done(guest, LONG);
+        assertThat(taskQueue.saturatingJobs()).containsExactly(JOB);
     }
 
     @Test

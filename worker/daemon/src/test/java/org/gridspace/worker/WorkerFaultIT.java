@@ -81,10 +81,10 @@ class WorkerFaultIT {
         final WorkerConfig config = TestGrid.config(testGrid.network());
         final Sandbox sandbox = Sandbox.open(config.profile(), null, 5);
         final FakeInputDisk disk = new FakeInputDisk(sandbox.inputs());
-        final TaskQueue line = WorkerCore.line(2, 2, true);
-        final FaultHandler faults = FaultHandler.create("faulty", line, new CrashJournal(null, "", ""), () -> {});
+        final TaskQueue taskQueue = WorkerCore.taskQueue(2, 2, true);
+        final FaultHandler faults = FaultHandler.create("faulty", taskQueue, new CrashJournal(null, "", ""), () -> {});
         final ExecutorService threads = WorkerCore.newBlockingExecutor();
-        final JobProcessPool pool = new JobProcessPool(sandbox, line::runLimit, null, true, threads);
+        final JobProcessPool pool = new JobProcessPool(sandbox, taskQueue::runLimit, null, true, threads);
         final InputDownloads downloads = disk.downloads(threads);
         final WorkerCore core;
         volatile int throwsOnTask = -1;
@@ -99,7 +99,7 @@ class WorkerFaultIT {
                     Owner.of(null, "faulty").told());
             var identity =
                     new WorkerCore.Identity("faulty", has, TaskLeasePolicy.of(60_000), new UsageLedger(Map.of()));
-            core = new WorkerCore(identity, line, this, faults, threads);
+            core = new WorkerCore(identity, taskQueue, this, faults, threads);
             core.begin();
             core.serve(
                     List.of(new RemoteSpace(testGrid.client().address())),

@@ -72,9 +72,9 @@ record PeerAddresses(@Nullable InetAddress own, boolean mayUseLoopback, boolean 
         if (remote.isLoopbackAddress() || remote.isSiteLocalAddress() || isUniqueLocal) {
             return true;
         }
-        NetworkInterface card = NetworkInterface.getByInetAddress(local);
-        return card != null
-                && card.getInterfaceAddresses().stream()
+        NetworkInterface device = NetworkInterface.getByInetAddress(local);
+        return device != null
+                && device.getInterfaceAddresses().stream()
                         .anyMatch(own -> sharePrefix(own.getAddress(), remote, own.getNetworkPrefixLength()));
     }
 
