@@ -55,7 +55,7 @@ final class CallerSourceReader implements SourceReader {
 
     private void throwIfFailed() {
         if (failure != null) {
-            throw MapRun.unchecked(failure);
+            throw SourceReader.unchecked(failure);
         }
     }
 

@@ -20,6 +20,8 @@ import org.gridspace.code.digest.ClassCode;
 import org.gridspace.code.digest.Digest;
 import org.gridspace.code.digest.FileDigests;
 import org.gridspace.code.digest.ProgramCode;
+import org.gridspace.common.SelfContained;
+import org.gridspace.travel.ClassPathEntry;
 import org.gridspace.weaving.GridspaceClassDetector;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,7 @@ final class ClassPathContent implements Closeable {
 
     private ClassPathContent(
             URL place, Class<?> program, @Nullable FolderContent folder, @Nullable ZipFile jar, Closeable closing) {
-        this.label = "the library " + ClassPathPublisher.name(place.getPath());
+        this.label = "the library " + jarName(place.getPath());
         this.project = ClassShippingRules.projectOf(program.getNestHost().getName());
         this.folder = folder;
         this.jar = jar;
@@ -65,7 +67,7 @@ final class ClassPathContent implements Closeable {
     static ProgramCode digest(ClassLoader loader, Class<?> program, FileDigests files) throws IOException {
         var code = new ProgramCode();
         OpenJars loaded = OpenJars.of(loader);
-        for (URL place : ClassPathPublisher.placesOf(loader, program)) {
+        for (URL place : placesOf(loader, program)) {
             try (ClassPathContent content = open(place, program, loaded)) {
                 if (content != null) {
                     content.addTo(code, files);
@@ -159,5 +161,25 @@ final class ClassPathContent implements Closeable {
     @Override
     public void close() throws IOException {
         closing.close();
+    }
+
+    static boolean isSelfContained(Class<?> task) {
+        return task.getNestHost().isAnnotationPresent(SelfContained.class);
+    }
+
+    /** Returns the entries of the class path that the tasks of a program need. */
+    static List<URL> placesOf(ClassLoader loader, Class<?> task) {
+        return isSelfContained(task)
+                ? ClassPathResolver.ofSelfContained(task.getNestHost())
+                : ClassPathResolver.of(loader);
+    }
+
+    /** Returns a portable file name for a jar that is as close as possible to its local name. */
+    static String jarName(String path) {
+        String[] parts = path.split("[/!]+");
+        String last = parts.length == 0 ? "" : parts[parts.length - 1];
+        String plain = last.replaceAll("[^A-Za-z0-9._+-]", "_");
+        String name = plain.endsWith(".jar") ? plain : plain + ".jar";
+        return name.equals(ClassPathEntry.SEALED) ? "_" + name : name;
     }
 }

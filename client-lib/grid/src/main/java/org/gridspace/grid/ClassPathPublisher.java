@@ -16,7 +16,6 @@ import org.gridspace.code.ClassPathResolver;
 import org.gridspace.code.JobFiles;
 import org.gridspace.code.ProgramJvm;
 import org.gridspace.code.PropertySelection;
-import org.gridspace.common.SelfContained;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.KryoSerializers;
@@ -41,7 +40,7 @@ final class ClassPathPublisher {
     private static final String FOLDER = "classes/";
 
     private final ClassPathUploader uploader;
-    private final JobOptions options;
+    private final JobSettings options;
     private final boolean isLocal;
     private final @Nullable JobKey key;
     private final Map<ClassLoader, Map<Class<?>, ClassPath>> byTaskClass = new WeakHashMap<>(); // guarded by this
@@ -53,7 +52,7 @@ final class ClassPathPublisher {
      * @param isLocal whether all workers were started by this program and can therefore read its files
      * @param key the key that the job shares with its trusted workers; null if there is none
      */
-    ClassPathPublisher(ClassPathUploader uploader, JobOptions options, boolean isLocal, @Nullable JobKey key) {
+    ClassPathPublisher(ClassPathUploader uploader, JobSettings options, boolean isLocal, @Nullable JobKey key) {
         this.uploader = uploader;
         this.options = options;
         this.isLocal = isLocal;
@@ -76,20 +75,9 @@ final class ClassPathPublisher {
         return published;
     }
 
-    private static boolean isSelfContained(Class<?> task) {
-        return task.getNestHost().isAnnotationPresent(SelfContained.class);
-    }
-
-    /** Returns the entries of the class path that the tasks of a program need. */
-    static List<URL> placesOf(ClassLoader loader, Class<?> task) {
-        return isSelfContained(task)
-                ? ClassPathResolver.ofSelfContained(task.getNestHost())
-                : ClassPathResolver.of(loader);
-    }
-
     private ClassPath classPathOf(ClassLoader loader, Class<?> task) {
-        if (!isLocal && isSelfContained(task)) {
-            return upload(loader, placesOf(loader, task), OwnFileCriteria.UNKNOWN);
+        if (!isLocal && ClassPathContent.isSelfContained(task)) {
+            return upload(loader, ClassPathContent.placesOf(loader, task), OwnFileCriteria.UNKNOWN);
         }
         return byProgram
                 .computeIfAbsent(loader, unused -> new HashMap<>())
@@ -144,7 +132,7 @@ final class ClassPathPublisher {
                 return; // the JVM also skips unreadable entries
             }
             boolean isFolder = file != null && Files.isDirectory(file);
-            String name = isFolder ? FOLDER : name(place.getPath());
+            String name = isFolder ? FOLDER : ClassPathContent.jarName(place.getPath());
             if (isLocal && file != null && Files.isReadable(file)) {
                 PathFingerprint state = PathFingerprint.of(file); // first, so that the worker notices a later change
                 if (isFolder) {
@@ -230,14 +218,5 @@ final class ClassPathPublisher {
         if (!names.isEmpty()) {
             to.put(file, names.toString().getBytes(StandardCharsets.US_ASCII));
         }
-    }
-
-    /** Returns a portable file name for a jar that is as close as possible to its local name. */
-    static String name(String path) {
-        String[] parts = path.split("[/!]+");
-        String last = parts.length == 0 ? "" : parts[parts.length - 1];
-        String plain = last.replaceAll("[^A-Za-z0-9._+-]", "_");
-        String name = plain.endsWith(".jar") ? plain : plain + ".jar";
-        return name.equals(ClassPathEntry.SEALED) ? "_" + name : name;
     }
 }

@@ -26,15 +26,15 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
     private static final long WINDOW_CHECK_SECONDS = 1;
 
     private final Spliterator<? extends Callable<T>> tasks;
-    private final Function<Callable<T>, TaskFuture<T>> submission;
-    private final Set<TaskFuture<T>> pending = ConcurrentHashMap.newKeySet();
-    private final LinkedBlockingQueue<TaskFuture<T>> done = new LinkedBlockingQueue<>();
+    private final Function<Callable<T>, ExecutorFuture<T>> submission;
+    private final Set<ExecutorFuture<T>> pending = ConcurrentHashMap.newKeySet();
+    private final LinkedBlockingQueue<ExecutorFuture<T>> done = new LinkedBlockingQueue<>();
     private final AtomicLong unsubmitted;
     private final IntSupplier window;
 
     /** Creates a spliterator whose window never grows. */
     CompletedTaskSpliterator(
-            Spliterator<? extends Callable<T>> tasks, Function<Callable<T>, TaskFuture<T>> submission) {
+            Spliterator<? extends Callable<T>> tasks, Function<Callable<T>, ExecutorFuture<T>> submission) {
         this(tasks, submission, () -> TaskWindow.MIN_TASKS);
     }
 
@@ -46,7 +46,7 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
      */
     CompletedTaskSpliterator(
             Spliterator<? extends Callable<T>> tasks,
-            Function<Callable<T>, TaskFuture<T>> submission,
+            Function<Callable<T>, ExecutorFuture<T>> submission,
             IntSupplier window) {
         super(tasks.estimateSize(), NONNULL);
         this.window = window;
@@ -62,7 +62,7 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
 
     @Override
     public boolean tryAdvance(Consumer<? super GridFuture<T>> reader) {
-        TaskFuture<T> next = done.poll();
+        ExecutorFuture<T> next = done.poll();
         boolean more = submitOne();
         while (next == null) {
             if (!more && pending.isEmpty()) {
@@ -81,16 +81,16 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
             return false;
         }
         boolean hasSubmitted = tasks.tryAdvance(task -> {
-            TaskFuture<T> future = submission.apply(task);
+            ExecutorFuture<T> future = submission.apply(task);
             pending.add(future);
-            future.onDone(done::add);
+            future.onDone(unused -> done.add(future));
         });
         unsubmitted.updateAndGet(left -> !hasSubmitted ? 0 : left > 0 ? left - 1 : left);
         return hasSubmitted;
     }
 
     /** May return null after a while, because a full window may have grown. */
-    private @Nullable TaskFuture<T> await() {
+    private @Nullable ExecutorFuture<T> await() {
         try {
             return pending.size() < TaskWindow.MIN_TASKS
                     ? done.take()

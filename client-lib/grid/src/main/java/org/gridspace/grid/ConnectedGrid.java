@@ -65,21 +65,21 @@ final class ConnectedGrid implements HostedGrid {
      *
      * @param secret identifies this program to its owner's workers, or is null if there is none
      * @param workers lists the workers, or is null if tasks run only in this process
-     * @param shippingMode how to ship code to the workers
+     * @param placement where the workers run
      */
     ConnectedGrid(
             CurrentSpace space,
             @Nullable OwnerSecret secret,
             BiConsumer<String, ClassLoader> onCode,
             @Nullable WorkerDirectory workers,
-            ProgramTravel shippingMode) {
+            WorkerPlacement placement) {
         this.space = space;
         this.secret = secret;
         ScheduledExecutorService timer =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("gridspace-leases"));
         session = new GridContext(
                 space,
-                new TaskPacker(shippingMode == ProgramTravel.LOCAL || shippingMode == ProgramTravel.NEAR),
+                new TaskPacker(placement == WorkerPlacement.LOCAL || placement == WorkerPlacement.IN_PROCESS),
                 secret,
                 timer,
                 callbacks(),
@@ -87,10 +87,8 @@ final class ConnectedGrid implements HostedGrid {
                 workers == null
                         ? null
                         : new WorkerAvailabilityMonitor(
-                                workers,
-                                secret == null ? JobEntry.NOBODY : secret.owner(),
-                                shippingMode.hasOwnWorkers()),
-                shippingMode,
+                                workers, secret == null ? JobEntry.NOBODY : secret.owner(), placement.hasOwnWorkers()),
+                placement,
                 new UploadedClassPathCache(),
                 JobTasks.newMemoryLimit());
     }
@@ -195,7 +193,7 @@ final class ConnectedGrid implements HostedGrid {
                     launched == null ? own : launched,
                     (code, program) -> {},
                     workers,
-                    launched == null ? travel : ProgramTravel.LAUNCHED);
+                    launched == null ? travel.placement() : WorkerPlacement.LAUNCHED);
         } catch (RemoteException e) {
             throw new GridUnavailable(
                     "the space was found but cannot be reached: " + e.getMessage() + "; run `gridspace doctor`", e);

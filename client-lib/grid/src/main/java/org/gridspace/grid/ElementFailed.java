@@ -16,17 +16,8 @@ public final class ElementFailed extends CompletionException {
 
     /** @param note text that follows the description of the cause */
     ElementFailed(long index, Throwable cause, String note) {
-        super("element " + index + " failed: " + describe(cause) + note, cause);
+        super("element " + index + " failed: " + FailureCauses.describe(cause) + note, cause);
         this.index = index;
-    }
-
-    @SuppressWarnings("checkstyle:IllegalCatch") // a task's exception may fail to build its message
-    static String describe(Throwable cause) {
-        try {
-            return cause.toString();
-        } catch (RuntimeException | StackOverflowError e) {
-            return cause.getClass().getName();
-        }
     }
 
     /** Returns the position of the element in the source, starting at 0. */

@@ -175,6 +175,12 @@ final class FailureCauses {
         }
     }
 
+    /** Returns the class and message of a task's exception, which may fail to build its message. */
+    static String describe(Throwable failure) {
+        String text = guarded(() -> String.valueOf(failure.toString()));
+        return text.isEmpty() ? failure.getClass().getName() : text;
+    }
+
     synchronized List<FailureCause> causes() {
         return groups.values().stream().map(Group::toCause).toList();
     }

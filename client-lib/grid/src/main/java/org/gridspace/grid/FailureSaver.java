@@ -71,7 +71,7 @@ final class FailureSaver {
             @Nullable Object value,
             @Nullable Throwable failure,
             @Nullable ResultEntry result) {
-        MapJobContext.Attempt batch = task.future().attempt();
+        BatchAttempt batch = task.future().attempt();
         if (failure == null && batch == null
                 || left.get() <= 0
                 || packed.usesSpaceState()
@@ -84,11 +84,11 @@ final class FailureSaver {
                     ? failure instanceof WorkerLost
                     : Stream.of(ResultEntry.Kind.THREW, ResultEntry.Kind.DIED)
                             .anyMatch(kind -> kind.toString().equals(result.kind));
-            if (isOfTask && (batch == null || batch.place().count() == 1)) {
+            if (isOfTask && (batch == null || batch.count() == 1)) {
                 failed.add(new Failed(batch == null ? -1 : 0, failure));
             }
-        } else if (batch != null && batch.place().count() > 1 && batch.place().isLastAttempt()) {
-            MapBatchResult reply = MapBatchResult.parse(value, 0, batch.place().count(), true, false);
+        } else if (batch != null && batch.count() > 1 && batch.isLast()) {
+            MapBatchResult reply = MapBatchResult.parse(value, 0, batch.count(), true, false);
             for (MapBatchResult.Part part : reply == null ? List.<MapBatchResult.Part>of() : reply.parts()) {
                 if (part.failure() != null) {
                     failed.add(new Failed((int) part.index(), part.failure()));
@@ -102,10 +102,8 @@ final class FailureSaver {
 
     private void save(
             SubmittedTask task, PackedTask packed, CapturedValueStore captured, Failed failed, String machine) {
-        MapJobContext.Attempt batch = task.future().attempt();
-        String what = batch == null
-                ? "Task " + task.number()
-                : "Element " + (batch.place().index() + failed.position);
+        BatchAttempt batch = task.future().attempt();
+        String what = batch == null ? "Task " + task.number() : "Element " + (batch.index() + failed.position);
         String headline = what + " failed" + (machine.isEmpty() ? "" : " on " + machine);
         SavedFailure saved = null;
         try {
@@ -117,11 +115,11 @@ final class FailureSaver {
             files.put(Key.WHAT, what);
             files.put(Key.MACHINE, machine);
             files.put(Key.DIRECTORY, Path.of("").toAbsolutePath());
-            files.put(Key.FAILURE, DeathCertificate.cleaned(ElementFailed.describe(failed.failure), MAX_MESSAGE));
+            files.put(Key.FAILURE, DeathCertificate.cleaned(FailureCauses.describe(failed.failure), MAX_MESSAGE));
             if (batch != null) {
                 files.put(Key.POSITION, failed.position);
             }
-            if (batch != null && batch.place().drawsNumbers()) {
+            if (batch != null && batch.drawsNumbers()) {
                 files.put(Key.NEEDS_BATCH, true);
             }
             files.addTask(packed);
@@ -219,7 +217,7 @@ final class FailureSaver {
         void addClassPath(TaskFuture<?> future) throws IOException {
             OpenJars loaded = OpenJars.of(future.loader());
             int position = 0;
-            for (URL place : ClassPathPublisher.placesOf(future.loader(), future.program())) {
+            for (URL place : ClassPathContent.placesOf(future.loader(), future.program())) {
                 String name = Key.CLASS_PATH.of(String.format(Locale.ROOT, "%05d", position++));
                 Path file = ClassPathResolver.file(place);
                 try (ClassPathContent content = ClassPathContent.open(place, future.program(), loaded)) {

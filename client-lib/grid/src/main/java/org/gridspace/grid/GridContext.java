@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param callbacks runs the actions that programs attach to futures
  * @param onCode called with the code hash and class loader of each task; see {@link HostedGrid#around}
  * @param workerMonitor warns if no worker meets the requirements of tasks; null if all tasks run in this process
- * @param shippingMode how code is shipped to workers
+ * @param placement where the workers run
  * @param classPathCache the class path entries that have already been uploaded
  * @param taskMemory limits the memory of unfinished tasks; see {@link JobTasks#newMemoryLimit}
  */
@@ -32,7 +32,7 @@ record GridContext(
         Executor callbacks,
         BiConsumer<String, ClassLoader> onCode,
         @Nullable WorkerAvailabilityMonitor workerMonitor,
-        ProgramTravel shippingMode,
+        WorkerPlacement placement,
         UploadedClassPathCache classPathCache,
         Semaphore taskMemory) {
 

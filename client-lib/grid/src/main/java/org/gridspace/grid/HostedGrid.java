@@ -57,7 +57,8 @@ public interface HostedGrid extends Grid {
         try {
             SpaceClient client = space.client();
             OwnerSecret secret = OwnerSecret.loadOrGenerate(client.identity());
-            return new ConnectedGrid(new CurrentSpace(space, client, null), secret, onCode, null, ProgramTravel.NEAR);
+            return new ConnectedGrid(
+                    new CurrentSpace(space, client, null), secret, onCode, null, WorkerPlacement.IN_PROCESS);
         } catch (RemoteException e) {
             throw new GridUnavailable("cannot reach the space: " + e.getMessage(), e);
         }

@@ -18,7 +18,6 @@ import org.gridspace.job.SandboxDemand;
  */
 record JavaVersionRequirement(int feature, SandboxDemand sandbox, String owner)
         implements WorkerAvailabilityMonitor.Requirement {
-    private static final String OWNER = "owner";
 
     @Override
     public Optional<String> warningIfUnmet(String job, List<MemberInfo> workers) {
@@ -28,9 +27,9 @@ record JavaVersionRequirement(int feature, SandboxDemand sandbox, String owner)
             List<OfferedJava> all = OfferedJava.of(worker.attributes());
             available.add(QueuedTaskEntry.OLDEST_JAVA);
             all.forEach(java -> available.add(java.feature()));
-            Optional<OfferedJava> its =
-                    all.stream().filter(java -> java.feature() >= feature).findFirst(); // the version it would use
-            if (its.isPresent() && isTakenBy(its.get(), worker)) {
+            Optional<OfferedJava> its = OfferedJava.forTask(worker.attributes(), feature);
+            if (its.isPresent()
+                    && its.get().takes(sandbox, owner.equals(worker.attributes().get("owner")))) {
                 return Optional.empty();
             }
             if (its.isPresent() && nearest.filter(this::meetsSandboxLevel).isEmpty()) {
@@ -48,11 +47,6 @@ record JavaVersionRequirement(int feature, SandboxDemand sandbox, String owner)
 
     private boolean meetsSandboxLevel(OfferedJava java) {
         return sandbox.isMetBy(java.level());
-    }
-
-    private boolean isTakenBy(OfferedJava java, MemberInfo worker) {
-        return meetsSandboxLevel(java)
-                && (java.isOpen() || owner.equals(worker.attributes().get(OWNER)));
     }
 
     private String describeMismatch(OfferedJava java) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
@@ -42,28 +43,10 @@ final class JobCache {
     private final CacheSettings settings;
     private final ResultStore store;
     private final ResultReader reader;
-    private final JobProgress progress;
+    private final LongConsumer progress;
     private final CacheReport report;
     private final JobKeys keys;
     private final Supplier<CompletableFuture<?>> onExit = this::endAtExit;
-
-    /** The part of a task that was not found in the cache, with which its result is stored. */
-    interface Miss {
-        /** Returns whether {@link #keysOf} reads files. */
-        boolean isSlow();
-
-        /** Returns the keys for the task's value, or null if none of it is to be stored. Throws {@link NotCacheableException}. */
-        @Nullable
-        ResultKeys keysOf(@Nullable Object value, int taskNumber);
-
-        /** Returns the number of results in the task's value. */
-        default int countIn(@Nullable Object value) {
-            return 1;
-        }
-
-        /** Called once the task has been sent, because the user need not hear of a task that is refused. */
-        default void onSent() {}
-    }
 
     /** @param bytes the size of the value, with its files counted as {@link ReturnedFiles#fetch} does */
     record Restored(@Nullable Object value, long bytes) {}
@@ -74,7 +57,7 @@ final class JobCache {
             ResultStore store,
             JobEntryWriter writer,
             ResultReader reader,
-            JobProgress progress) {
+            LongConsumer progress) {
         this.job = job;
         this.settings = settings;
         this.store = store;
@@ -84,10 +67,14 @@ final class JobCache {
         this.keys = new JobKeys(job, settings, writer, store.history(), report);
     }
 
-    /** Returns the cache of a job, or null if it has none or its folder cannot be used. */
-    static @Nullable JobCache of(JobContext job, JobEntryWriter writer, ResultReader reader, JobProgress progress) {
+    /**
+     * Returns the cache of a job, or null if it has none or its folder cannot be used.
+     *
+     * @param progress receives the numbers of reused results
+     */
+    static @Nullable JobCache of(JobContext job, JobEntryWriter writer, ResultReader reader, LongConsumer progress) {
         CacheSettings settings = job.options().cache();
-        if (settings == null && JobMaster.flag(CacheSettings.PROPERTY, false)) {
+        if (settings == null && JobSettings.flag(CacheSettings.PROPERTY, false)) {
             settings =
                     new CacheSettings(job.name().isEmpty() ? "unnamed" : job.name(), null, CacheSettings.Rules.PLAIN);
         }
@@ -139,7 +126,7 @@ final class JobCache {
 
     /** Completes a task from the cache and returns null, or else returns the miss with which to send it. */
     @Nullable
-    Miss tryReuse(Object task, TaskFuture<?> future, ToLongFunction<Object> streams) {
+    CacheMiss tryReuse(Object task, TaskFuture<?> future, ToLongFunction<Object> streams) {
         JobKeys.Described described;
         try {
             described = keys.with(
@@ -161,7 +148,7 @@ final class JobCache {
         }
         long sequence = store.writer().nextNumber();
         report.onMiss();
-        return new Miss() {
+        return new CacheMiss() {
             @Override
             public boolean isSlow() {
                 return !key.paths().isEmpty();
@@ -186,8 +173,8 @@ final class JobCache {
     }
 
     /** Returns the miss of a task that has no key. */
-    Miss uncached(NotCacheableException why, ToIntFunction<@Nullable Object> counter) {
-        return new Miss() {
+    CacheMiss uncached(NotCacheableException why, ToIntFunction<@Nullable Object> counter) {
+        return new CacheMiss() {
             @Override
             public boolean isSlow() {
                 return false;
@@ -224,8 +211,7 @@ final class JobCache {
 
     void onReused(long count) {
         report.onReused(count);
-        progress.start(job.grid().timer(), job.grid().callbacks());
-        progress.onReused(count);
+        progress.accept(count);
     }
 
     /** Reads a stored result as that of a worker is read. Returns null if it is damaged, or if this job would refuse it. */
@@ -280,7 +266,7 @@ final class JobCache {
     }
 
     /** Stores the value of a task. */
-    void keep(Miss miss, int taskNumber, ResultVote vote, ResultCopy copy) {
+    void keep(CacheMiss miss, int taskNumber, ResultVote vote, ResultCopy copy) {
         try {
             report.onComputed(miss.countIn(vote.value()));
             ResultKeys its = miss.keysOf(vote.value(), taskNumber);

@@ -28,7 +28,7 @@ final class JobDispatchContext implements DispatchContext {
     private final GridContext grid;
     private final TrustedWorkers trusted;
     private final SpaceOutage outage;
-    private final WorkerRequirement requirement;
+    private final JobSettings options;
     private final Consumer<TaskResultEntry> discard;
 
     JobDispatchContext(JobContext job, Consumer<TaskResultEntry> discard) {
@@ -36,7 +36,7 @@ final class JobDispatchContext implements DispatchContext {
         this.grid = job.grid();
         this.trusted = job.trusted();
         this.outage = job.outage();
-        this.requirement = WorkerRequirement.of(job.options(), grid.ownerId(), trusted);
+        this.options = job.options();
         this.discard = discard;
     }
 
@@ -75,9 +75,10 @@ final class JobDispatchContext implements DispatchContext {
             return true; // the tracker is probably unreachable too, and no task may fail because of that
         }
         WorkerAvailabilityMonitor monitor = grid.workerMonitor();
+        var requirement = WorkerRequirement.of(options, task.java(), grid.ownerId(), trusted);
         return monitor != null
                 && monitor.hasWorker(worker -> !excluded.contains(worker.id().toString())
-                        && requirement.isMetNowBy(worker.attributes(), task.java())
+                        && requirement.isMetNowBy(worker.attributes())
                         && (!mustBeTrusted
                                 || trusts(Owner.of(worker.attributes().get(Owner.ATTRIBUTE)))));
     }

@@ -44,7 +44,7 @@ final class JobEntryWriter {
 
     private final UUID job;
     private final String name;
-    private final JobOptions options;
+    private final JobSettings options;
     private final GridContext session;
     private final JobLifecycle lifecycle;
     private final Supplier<JobConnection> connection;
@@ -89,7 +89,7 @@ final class JobEntryWriter {
         this.factories = captured(null);
         var uploader = new ClassPathUploader(inputs, session.classPathCache(), PrivateFolders.ofUser());
         this.program =
-                new ClassPathPublisher(uploader, options, session.shippingMode() == ProgramTravel.LOCAL, trusted.key());
+                new ClassPathPublisher(uploader, options, session.placement() == WorkerPlacement.LOCAL, trusted.key());
         this.warnings = new JobWarnings(options.failOnWarnings());
         this.serializers = options.kryoSerializers().isEmpty() ? null : KryoSerializers.of(options.kryoSerializers());
     }
@@ -189,7 +189,7 @@ final class JobEntryWriter {
         JobConnection to = connection.get();
         to.write("job", () -> List.of(entry));
         to.write("inputs", () -> inputList);
-        if (options.output() != TaskOutput.LEFT) {
+        if (options.sendsOutput()) {
             to.write("output", () -> List.of(ControlEntry.sendOutput(job)));
         }
     }
@@ -219,7 +219,7 @@ final class JobEntryWriter {
      */
     private JobFiles resources(TaskFuture<?> future) {
         try {
-            return session.shippingMode() == ProgramTravel.NEAR
+            return session.placement() == WorkerPlacement.IN_PROCESS
                     ? properties -> options.resources()
                     : program.publish(future.loader(), future.program());
         } catch (RequestDenied e) {
@@ -295,7 +295,7 @@ final class JobEntryWriter {
                     .map(input -> JobSpecEntry.fingerprint(String.valueOf(input.root)))
                     .collect(Collectors.joining(","));
         }
-        if (session.shippingMode() == ProgramTravel.STORED) { // the program's own workers recognize the key
+        if (session.placement() == WorkerPlacement.STANDING) { // the program's own workers recognize the key
             entry.attestation = Owner.attest(session.client().credentials(), entry.statement());
         }
         return entry;
@@ -315,7 +315,7 @@ final class JobEntryWriter {
         WorkerAvailabilityMonitor monitor = session.workerMonitor();
         boolean needsLevel = options.sandbox() != SandboxDemand.PROCESS && first.java() <= QueuedTaskEntry.OLDEST_JAVA;
         if (monitor != null && (options.scheduling().isGranted() || needsLevel || trusted.isRequired())) {
-            monitor.needed(name, WorkerRequirement.of(options, session.ownerId(), trusted));
+            monitor.needed(name, WorkerRequirement.of(options, first.java(), session.ownerId(), trusted));
         }
     }
 

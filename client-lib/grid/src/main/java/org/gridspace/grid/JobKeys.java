@@ -43,7 +43,7 @@ final class JobKeys {
     private static final String CODE = "the program's code";
     private static final FileDigests FILES = new FileDigests();
 
-    private final JobOptions options;
+    private final JobSettings options;
     private final CacheSettings settings;
     private final JobEntryWriter writer;
     private final UploadedJars jars;
@@ -270,7 +270,7 @@ final class JobKeys {
     }
 
     private ProgramCode programOf(TaskFuture<?> future) {
-        return programs.computeIfAbsent(ClassPathPublisher.placesOf(future.loader(), future.program()), unused -> {
+        return programs.computeIfAbsent(ClassPathContent.placesOf(future.loader(), future.program()), unused -> {
             try {
                 return ClassPathContent.digest(future.loader(), future.program(), FILES);
             } catch (IOException e) {

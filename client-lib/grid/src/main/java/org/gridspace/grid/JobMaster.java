@@ -54,7 +54,8 @@ final class JobMaster {
 
     private final UUID job;
     private final String name;
-    private final JobOptions options;
+    private final JobSettings options;
+    private final StatusLine statusLine = StatusLine.onStandardError();
     private final GridContext session;
     private final JobContext context;
     private final JobLifecycle lifecycle;
@@ -83,12 +84,11 @@ final class JobMaster {
         this.session = session;
         this.job = newJobId(client.credentials());
         this.name = DeathCertificate.cleaned(exactName, exactName.length()); // for messages
-        this.options = session.workerMonitor() == null ? withoutNeeds(wanted) : wanted;
+        this.options = settingsOf(wanted, session.workerMonitor() == null);
         this.trusted = new TrustedWorkers(session, job, options.trust());
         this.lifecycle = new JobLifecycle(name, window(session), this::cleanUp);
         this.outage = new SpaceOutage(client, this::onOutage);
-        this.context = new JobContext(
-                job, exactName, options, session, trusted, lifecycle, outage, StatusLine.onStandardError());
+        this.context = new JobContext(job, exactName, options, session, trusted, lifecycle, outage, statusLine::print);
         this.connection = new CurrentConnection(new JobConnection(context, client, new ConnectionEvents()));
         var checkpoints = new CheckpointCopies(context);
         this.monitor = new SpaceMonitor(context, connection::get, checkpoints);
@@ -108,12 +108,13 @@ final class JobMaster {
         this.resultFolder = new ResultFolder(usesFiles ? trusted.key() : null);
         this.progress = new JobProgress(
                 name,
-                options.progress(),
-                context.statusLine(),
+                wanted.progress(),
+                statusLine,
                 context::taskCounts,
                 sender.inputs().blobs().monitor());
         this.creditReporter = new CreditReporter(session);
-        var outcomes = new JobOutcomes(context, state, connection::get, reader, heap, creditReporter, progress);
+        var outcomes =
+                new JobOutcomes(context, state, connection::get, reader, heap, creditReporter, progress::recordWorker);
         var workers = new JobDispatchContext(context, outcomes::discard);
         this.dispatcher = new JobDispatcher(
                 outage::link,
@@ -124,8 +125,9 @@ final class JobMaster {
                 workers,
                 resultFolder,
                 session.callbacks());
-        this.cache = JobCache.of(context, sender, reader, progress);
-        this.failures = flag(SavedFailure.PROPERTY, cache != null) ? new FailureSaver(context, sender) : null;
+        this.cache = JobCache.of(context, sender, reader, this::onReused);
+        this.failures =
+                JobSettings.flag(SavedFailure.PROPERTY, cache != null) ? new FailureSaver(context, sender) : null;
         this.tasks = new JobTasks(context, dispatcher, outcomes);
         var parts = new JobRecovery.Parts(sender, dispatcher, tasks, reader, heap, state, checkpoints);
         this.recovery = new JobRecovery(context, connection, parts, this::abort);
@@ -143,34 +145,36 @@ final class JobMaster {
         return lifecycle.widenWindow();
     }
 
+    private void onReused(long count) {
+        progress.start(session.timer(), session.callbacks());
+        progress.onReused(count);
+    }
+
     private void onOutage(SpaceLink broken) {
         recovery.begin(broken);
     }
 
-    /**
-     * Removes the worker requirements, the quorum and speculative execution, which make no sense for tasks that run in
-     * this process.
-     */
-    private static JobOptions withoutNeeds(JobOptions options) {
-        Scheduling scheduling = options.scheduling();
-        var rest = new Scheduling(
-                scheduling.priority(),
+    /** Worker requirements, a quorum and speculative execution make no sense for tasks that run in this process. */
+    static JobSettings settingsOf(JobOptions options, boolean isInProcess) {
+        Scheduling wanted = options.scheduling();
+        var withoutNeeds = new Scheduling(
+                wanted.priority(),
                 JobNeeds.NONE,
                 null,
                 false,
-                scheduling.retries(),
-                scheduling.deadline(),
+                wanted.retries(),
+                wanted.deadline(),
                 false,
-                scheduling.isGranted());
-        return new JobOptions(
+                wanted.isGranted());
+        return new JobSettings(
                 options.resources(),
                 options.sandbox(),
                 options.lease(),
                 options.inputs(),
-                options.output(),
-                rest,
+                options.output() != TaskOutput.LEFT,
+                options.output() == TaskOutput.SHOWN,
+                isInProcess ? withoutNeeds : wanted,
                 options.trust(),
-                options.progress(),
                 options.failOnWarnings(),
                 options.kryoSerializers(),
                 options.cache());
@@ -182,15 +186,6 @@ final class JobMaster {
             return given == null ? JobIds.create(credentials) : JobIds.bind(UUID.fromString(given), credentials);
         } catch (SecurityException e) { // the security policy forbids access to properties
             return JobIds.create(credentials);
-        }
-    }
-
-    /** Returns the value of a system property that is true or false. */
-    static boolean flag(String property, boolean ifUnset) {
-        try {
-            return Boolean.parseBoolean(System.getProperty(property, String.valueOf(ifUnset)));
-        } catch (SecurityException e) {
-            return false;
         }
     }
 
@@ -207,7 +202,7 @@ final class JobMaster {
         return new MapJobContext(
                 submitter,
                 options.scheduling(),
-                context.statusLine(),
+                statusLine,
                 true,
                 this::widenWindow,
                 lifecycle::slots,
@@ -231,11 +226,13 @@ final class JobMaster {
         if (task == null) {
             return; // cancelled before it was submitted
         }
-        MapJobContext.Attempt batch = future.attempt();
-        JobCache.Miss miss =
-                batch != null ? batch.miss() : cache == null ? null : cache.tryReuse(task, future, streams);
-        if (cache != null && miss == null) {
-            return;
+        BatchAttempt batch = future.attempt();
+        CacheMiss miss = batch == null ? null : batch.miss();
+        if (cache != null && batch == null) {
+            miss = cache.tryReuse(task, future, streams);
+            if (miss == null) {
+                return;
+            }
         }
         var last = new AtomicReference<@Nullable CapturedValueStore>();
         boolean sent = false;
@@ -474,7 +471,7 @@ final class JobMaster {
 
     private SharedValues sharedValues(ResultAllowList allowed) {
         JobKey key = trusted.key();
-        return session.shippingMode() == ProgramTravel.NEAR
+        return session.placement() == WorkerPlacement.IN_PROCESS
                 ? SharedValues.ofJobInProcess(allowed)
                 : SharedValues.ofJob(allowed, key == null ? null : new TaskDataKey(key.taskDataKey()));
     }

@@ -7,6 +7,7 @@ import org.gridspace.failure.TaskFailed;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.heap.HeapFailure;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the results of a job's tasks, after showing their output and fetching their shared objects. Thread-safe. */
 final class JobOutcomes implements JobTasks.Outcomes {
@@ -17,7 +18,7 @@ final class JobOutcomes implements JobTasks.Outcomes {
     private final ResultReader reader;
     private final JobSharedHeap heap;
     private final CreditReporter credits;
-    private final JobProgress progress;
+    private final Consumer<@Nullable String> onWorker;
 
     JobOutcomes(
             JobContext job,
@@ -26,7 +27,7 @@ final class JobOutcomes implements JobTasks.Outcomes {
             ResultReader reader,
             JobSharedHeap heap,
             CreditReporter credits,
-            JobProgress progress) {
+            Consumer<@Nullable String> onWorker) {
         this.trusted = job.trusted();
         this.outage = job.outage();
         this.state = state;
@@ -34,7 +35,7 @@ final class JobOutcomes implements JobTasks.Outcomes {
         this.reader = reader;
         this.heap = heap;
         this.credits = credits;
-        this.progress = progress;
+        this.onWorker = onWorker;
     }
 
     @Override
@@ -102,7 +103,7 @@ final class JobOutcomes implements JobTasks.Outcomes {
     @Override
     public void onAccepted(ResultEntry result) {
         credits.recordResult(result);
-        progress.recordWorker(result.worker);
+        onWorker.accept(result.worker);
     }
 
     @Override

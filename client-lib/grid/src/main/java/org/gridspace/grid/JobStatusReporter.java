@@ -36,6 +36,8 @@ final class JobStatusReporter {
     private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(LEASE_MILLIS) / 3;
     private static final long TRIM_NANOS = TimeUnit.SECONDS.toNanos(4);
 
+    private static volatile boolean reportsShortJobs;
+
     private final SpaceClient client;
     private final UUID job;
     private final String name;
@@ -231,7 +233,7 @@ final class JobStatusReporter {
                 match.withdraw();
             }
             boolean isOld = statistics.ageMillis() >= FIRST_MILLIS; // the first tick may be late
-            boolean isDue = tickTask != null && (isOld || WatchedProcess.isWatched());
+            boolean isDue = tickTask != null && (isOld || reportsShortJobs);
             return lastReported != null || isDue || log.isUsed() ? last() : CompletableFuture.completedFuture(null);
         } finally {
             lock.unlock();
@@ -244,5 +246,10 @@ final class JobStatusReporter {
         TaskCounters.Counts present = taskCounts.get();
         return CompletableFuture.allOf(lines, details.write(present, true, now), write(present, now))
                 .thenRun(retention::trim);
+    }
+
+    /** Makes even the shortest jobs of this process leave a status from now on. */
+    static void reportShortJobs() {
+        reportsShortJobs = true;
     }
 }

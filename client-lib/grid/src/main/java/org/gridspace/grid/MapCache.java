@@ -28,7 +28,7 @@ final class MapCache {
     private static final int MAX_READ_AHEAD = 4_096;
 
     /** The size of the results that are restored before the mapping checks its room again. */
-    private static final long MAX_BYTES_AT_ONCE = MapRun.MAX_BYTES / 8;
+    private static final long MAX_BYTES_AT_ONCE = TaskWindow.MAX_MAPPING_BYTES / 8;
 
     private final JobCache cache;
     private final Object function;
@@ -112,7 +112,8 @@ final class MapCache {
     }
 
     /** Returns the miss with which to send a slice. Otherwise delivers what the cache has, puts back the rest and returns null. */
-    JobCache.@Nullable Miss tryReuse(ElementSlice slice, Plan plan) {
+    @Nullable
+    CacheMiss tryReuse(ElementSlice slice, Plan plan) {
         PackedValues elements = slice.values();
         TaskFuture<?> future = futures.apply(new MapBatch((GridFunction<?, ?>) function, plan.reducer, elements, 0, 0));
         Object root = new @Nullable Object[] {function, plan.reducer, plan.isBare};
@@ -237,7 +238,7 @@ final class MapCache {
                 return batch;
             }
             for (Iterator<Batch> oldest = restored.values().iterator();
-                    restoredBytes > MapRun.MAX_BYTES / 2;
+                    restoredBytes > TaskWindow.MAX_MAPPING_BYTES / 2;
                     oldest.remove()) {
                 restoredBytes -= oldest.next().bytes;
             }
@@ -324,7 +325,7 @@ final class MapCache {
     }
 
     /** Thread-safe. */
-    private final class Miss implements JobCache.Miss {
+    private final class Miss implements CacheMiss {
         private final long index;
         private final int count;
         private final Plan plan;

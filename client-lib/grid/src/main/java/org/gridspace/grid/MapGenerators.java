@@ -92,7 +92,7 @@ final class MapGenerators {
             hasWarned = true;
             DifferenceWarnings.log(
                     "The random numbers of a mapping may differ between runs, because a batch that shares"
-                            + " a generator kept failing and was divided: " + ElementFailed.describe(failure)
+                            + " a generator kept failing and was divided: " + FailureCauses.describe(failure)
                             + ". Choose smaller batches with batch(n), or give each element its own seed"
                             + " (docs/guides/map.md#draw-random-numbers)");
         }

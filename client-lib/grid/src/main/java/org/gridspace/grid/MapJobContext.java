@@ -6,7 +6,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
 import org.gridspace.job.Scheduling;
 import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
@@ -54,23 +53,8 @@ record MapJobContext(
     /** Submits a batch as a task. */
     @FunctionalInterface
     interface Submitter {
-        GridFuture<@Nullable Object> submit(MapBatch batch, Attempt attempt);
+        GridFuture<@Nullable Object> submit(MapBatch batch, BatchAttempt attempt);
     }
-
-    /**
-     * The settings with which a batch is sent.
-     *
-     * @param maxRetries the most times that the task may be retried, whatever the job's options allow
-     * @param failedAt the ID of a worker to avoid, because the elements have failed there, or empty
-     * @param streams returns the stream for each of the batch's random number generators
-     * @param miss null if the job has no cache
-     */
-    record Attempt(
-            int maxRetries,
-            String failedAt,
-            ToLongFunction<Object> streams,
-            JobCache.@Nullable Miss miss,
-            BatchPlace place) {}
 
     /** Returns a target that needs nothing but the public methods of the executor. */
     static MapJobContext of(GridExecutor pool) {

@@ -1,5 +1,7 @@
 package org.gridspace.grid;
 
+import static org.gridspace.grid.TaskWindow.MAX_MAPPING_BYTES;
+
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -23,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * results, and resubmits the elements that a batch left unfinished. Confined to one thread, except for {@link #close}.
  */
 final class MapRun implements AutoCloseable {
-    /** The memory that the elements and results of a mapping may take while they wait. */
-    static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private static final int MAX_DEATHS = 10;
 
@@ -88,8 +88,9 @@ final class MapRun implements AutoCloseable {
                 .computeIfAbsent(
                         plan.classes(),
                         unused -> new MapBatchSizer(target.scheduling().deadline(), waitedAtNanos));
-        this.window =
-                plan.delivery().isStream() && target.serializes() ? MapWindow.ofStream(MAX_BYTES) : new MapWindow();
+        this.window = plan.delivery().isStream() && target.serializes()
+                ? MapWindow.ofStream(MAX_MAPPING_BYTES)
+                : new MapWindow();
         this.parts = new MapResultBuffer(plan.isOrdered());
         this.progress = new ProgressReporter(plan.progress(), target.line(), target.uploads());
         this.isTotalKnown = source.total() >= 0;
@@ -142,17 +143,11 @@ final class MapRun implements AutoCloseable {
         publishCounts();
         Throwable failure = unsendable != null ? unsendable : reader.failure();
         if (failure != null) {
-            throw unchecked(failure);
+            throw SourceReader.unchecked(failure);
         }
         sizer.onMappingFinished(done - reusedCount, totalRanNanos);
         isComplete = true;
         progress.report(done, done);
-    }
-
-    /** Throws an exception of the program's code as it is. Sources in other JVM languages throw checked exceptions. */
-    @SuppressWarnings("unchecked")
-    static <T extends Throwable> RuntimeException unchecked(Throwable failure) throws T {
-        throw (T) failure;
     }
 
     private Part deliverable(Part part) {
@@ -264,7 +259,7 @@ final class MapRun implements AutoCloseable {
     private boolean hasRoom() {
         if (running.size() >= window.size() || source.nextIndex() > failedIndex) {
             return false;
-        } else if (running.size() > 0 && running.bytes() >= MAX_BYTES) {
+        } else if (running.size() > 0 && running.bytes() >= MAX_MAPPING_BYTES) {
             return false;
         } else if (target.uploads().waitingFileBytes().get() >= MAX_WAITING_FILE_BYTES
                 && running.size() >= 2 * Math.max(1, target.slots().getAsLong())) {
@@ -272,9 +267,9 @@ final class MapRun implements AutoCloseable {
         } else if (plan.delivery() == Delivery.LIST) {
             return true; // a list keeps all results anyway
         } else if (source.firstReturned() != Long.MAX_VALUE) { // the held results may wait for these elements
-            return running.bytes() + parts.bytes() < 2 * MAX_BYTES || running.size() == 0 && !parts.hasNext();
+            return running.bytes() + parts.bytes() < 2 * MAX_MAPPING_BYTES || running.size() == 0 && !parts.hasNext();
         }
-        return running.bytes() + parts.bytes() < MAX_BYTES
+        return running.bytes() + parts.bytes() < MAX_MAPPING_BYTES
                 && (!plan.delivery().isStream() || parts.size() < HELD_WINDOWS * window.size());
     }
 
@@ -300,7 +295,7 @@ final class MapRun implements AutoCloseable {
     /** Submits a batch. A single element fails and is retried like any task; the failures of a larger batch come back here. */
     private void submit(ElementSlice slice, int maxCount) {
         ToLongFunction<Object> streams = generators.streamsOf(slice, isAdaptive() && slice.number() >= 0);
-        JobCache.Miss miss = cache == null
+        CacheMiss miss = cache == null
                 ? null
                 : cache.tryReuse(slice, new MapCache.Plan(reducer, isBare, maxCount, generators, streams));
         if (cache != null && miss == null) {
@@ -316,13 +311,16 @@ final class MapRun implements AutoCloseable {
                 | (isBare ? MapBatch.BARE : 0);
         var batch = new MapBatch(plan.function(), reducer, slice.values(), options, sizer.limitNanos());
         long submittedNanos = System.nanoTime();
-        var place = new BatchPlace(
-                slice.index(), slice.count(), isSingle || slice.failures() >= retries, generators.areFound());
-        GridFuture<@Nullable Object> future = target.submitter()
-                .submit(
-                        batch,
-                        new MapJobContext.Attempt(
-                                isSingle ? retries - slice.failures() : 0, slice.failedAt(), streams, miss, place));
+        var attempt = new BatchAttempt(
+                slice.index(),
+                slice.count(),
+                isSingle || slice.failures() >= retries,
+                generators.areFound(),
+                isSingle ? retries - slice.failures() : 0,
+                slice.failedAt(),
+                streams,
+                miss);
+        GridFuture<@Nullable Object> future = target.submitter().submit(batch, attempt);
         long bytesEach = slice.bytesEach() + (plan.delivery().isStream() ? resultBytesEach : 0);
         running.add(slice, reducer != null, future, slice.count() * bytesEach, submittedNanos);
     }

@@ -92,19 +92,25 @@ final class PoolInTask extends AbstractExecutorService implements GridExecutor, 
         return start(newTaskFor(task, result));
     }
 
-    private static <T extends @Nullable Object> TaskFuture<T> start(TaskFuture<T> part) {
+    private static <T extends @Nullable Object> ExecutorFuture<T> start(ExecutorFuture<T> part) {
         Threads.POOL.execute(part);
         return part;
     }
 
     @Override
-    protected <T extends @Nullable Object> TaskFuture<T> newTaskFor(Callable<T> task) {
-        return new TaskFuture<>(task, Threads.POOL).local();
+    protected <T extends @Nullable Object> ExecutorFuture<T> newTaskFor(Callable<T> task) {
+        return local(new ExecutorFuture<>(task, TaskFuture.functionOf(task).getClass(), Threads.POOL));
     }
 
     @Override
-    protected <T extends @Nullable Object> TaskFuture<T> newTaskFor(Runnable task, T result) {
-        return new TaskFuture<>(task, result, Threads.POOL).local();
+    protected <T extends @Nullable Object> ExecutorFuture<T> newTaskFor(Runnable task, T result) {
+        return local(
+                new ExecutorFuture<>(task, result, TaskFuture.functionOf(task).getClass(), Threads.POOL));
+    }
+
+    private static <T extends @Nullable Object> ExecutorFuture<T> local(ExecutorFuture<T> part) {
+        part.setLocal();
+        return part;
     }
 
     @Override

@@ -14,9 +14,6 @@ public enum ProgramTravel {
     REACHED,
     /** Sends the whole class path through the space's hosts. */
     STORED,
-    /** Like {@link #STORED}, for workers that were launched for this user on other machines. */
-    LAUNCHED,
-
     /** Sends nothing, because tasks run in this process. */
     NEAR,
     /**
@@ -32,8 +29,10 @@ public enum ProgramTravel {
     /** The value of {@link #ATTRIBUTE} for a worker that can receive the program's whole class path. */
     public static final String WHOLE = "whole";
 
-    /** Returns whether all workers were started for the program, and serve nobody else. */
-    boolean hasOwnWorkers() {
-        return this == LOCAL || this == LAUNCHED;
+    WorkerPlacement placement() {
+        if (this == NEAR) {
+            return WorkerPlacement.IN_PROCESS;
+        }
+        return this == LOCAL ? WorkerPlacement.LOCAL : WorkerPlacement.STANDING;
     }
 }

@@ -94,7 +94,7 @@ final class ReturnedFiles {
     }
 
     static long shareOf(double bytes, FileSpool spool) {
-        return (long) (bytes / spool.budget() * MapRun.MAX_BYTES);
+        return (long) (bytes / spool.budget() * TaskWindow.MAX_MAPPING_BYTES);
     }
 
     private void requireRoom(double bytes, boolean isTrusted, FileSpool spool) throws IOException {

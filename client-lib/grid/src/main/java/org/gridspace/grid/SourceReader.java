@@ -35,4 +35,10 @@ interface SourceReader extends AutoCloseable {
     /** Stops reading and closes the source. */
     @Override
     void close();
+
+    /** Throws an exception of the program's code as it is. Sources in other JVM languages throw checked exceptions. */
+    @SuppressWarnings("unchecked")
+    static <T extends Throwable> RuntimeException unchecked(Throwable failure) throws T {
+        throw (T) failure;
+    }
 }

@@ -42,7 +42,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
      * The future that the JDK last requested on this thread and will pass to {@code execute} next, possibly wrapped.
      * See {@link JdkFutureCommand}.
      */
-    private final transient ThreadLocal<@Nullable TaskFuture<?>> announced = new ThreadLocal<>();
+    private final transient ThreadLocal<@Nullable ExecutorFuture<?>> announced = new ThreadLocal<>();
 
     SpaceExecutor(JobMaster master, String name, Executor callbacks, Consumer<SpaceExecutor> onClose) {
         this.master = master;
@@ -97,7 +97,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
 
     @Override
     public <T extends @Nullable Object> GridFuture<T> submit(Runnable task, T result) {
-        TaskFuture<T> future = future(task, result);
+        ExecutorFuture<T> future = future(task, result);
         return task instanceof FutureTask<?> known ? sendFor(known, future) : send(future);
     }
 
@@ -112,9 +112,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     @Override
     public <T extends @Nullable Object, R extends @Nullable Object> Mapping<R> map(
             Stream<T> elements, GridFunction<? super T, ? extends R> function) {
-        MapJobContext target = master.mapTarget(
-                (batch, attempt) -> send(future(batch).asBatch(attempt), attempt.streams()),
-                batch -> future((Callable<?>) batch));
+        MapJobContext target = master.mapTarget(this::sendBatch, batch -> future((Callable<?>) batch));
         return new LazyMapping<>(target, elements, function);
     }
 
@@ -144,9 +142,9 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
      */
     @Override
     public void execute(Runnable command) {
-        TaskFuture<?> last = announced.get();
+        ExecutorFuture<?> last = announced.get();
         announced.remove();
-        if (command instanceof TaskFuture<?> task) {
+        if (command instanceof ExecutorFuture<?> task) {
             send(task);
         } else if (last != null && JdkFutureCommand.isOfCompletionService(command)) {
             last.onDone(done -> command.run()); // only notifies the completion service
@@ -154,7 +152,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
         } else if (JdkFutureCommand.isOfFuture(command)) {
             execute(JdkFutureCommand.of(command), command);
         } else {
-            TaskFuture<?> task = future(command);
+            ExecutorFuture<?> task = future(command);
             task.onDone(this::reportFailure);
             send(task);
         }
@@ -164,12 +162,12 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
      * Runs the task of a {@code FutureTask} on the grid. The future returned by {@code submit} then runs the
      * {@code FutureTask} locally, and so completes after it.
      */
-    private <T extends @Nullable Object> TaskFuture<T> sendFor(FutureTask<?> known, TaskFuture<T> submitted) {
-        if (known instanceof TaskFuture<?> own) {
+    private <T extends @Nullable Object> ExecutorFuture<T> sendFor(FutureTask<?> known, ExecutorFuture<T> submitted) {
+        if (known instanceof ExecutorFuture<?> own) {
             own.onDone(done -> callbacks.execute(submitted));
             submitted.delegateTo(send(own));
         } else {
-            TaskFuture<?> task = execute(JdkFutureCommand.of(known), submitted);
+            ExecutorFuture<?> task = execute(JdkFutureCommand.of(known), submitted);
             if (task != null) {
                 submitted.delegateTo(task);
             }
@@ -183,13 +181,13 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
      * @param foreign the extracted function, or null if there is nothing to run
      * @param then runs locally afterwards and sees the function's outcome
      */
-    private @Nullable TaskFuture<?> execute(@Nullable JdkFutureCommand foreign, Runnable then) {
+    private @Nullable ExecutorFuture<?> execute(@Nullable JdkFutureCommand foreign, Runnable then) {
         if (foreign == null) {
             callbacks.execute(then);
             return null;
         }
         try {
-            TaskFuture<?> task = future(foreign.task());
+            ExecutorFuture<?> task = future(foreign.task());
             task.onDone(done -> callbacks.execute(() -> {
                 foreign.injectOutcome(done);
                 then.run();
@@ -230,29 +228,37 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
         return announce(future(task, result));
     }
 
-    private <T extends @Nullable Object> TaskFuture<T> announce(TaskFuture<T> task) {
+    private <T extends @Nullable Object> ExecutorFuture<T> announce(ExecutorFuture<T> task) {
         announced.set(task);
         return task;
     }
 
-    private <T extends @Nullable Object> TaskFuture<T> future(Callable<T> task) {
-        return new TaskFuture<>(Objects.requireNonNull(task), TaskFuture.programOf(task, creator), callbacks);
+    private <T extends @Nullable Object> ExecutorFuture<T> future(Callable<T> task) {
+        return new ExecutorFuture<>(Objects.requireNonNull(task), TaskFuture.programOf(task, creator), callbacks);
     }
 
     @SuppressWarnings("NullAway") // the future of a Runnable returns null
-    private TaskFuture<?> future(Runnable task) {
+    private ExecutorFuture<?> future(Runnable task) {
         return future(task, null);
     }
 
-    private <T extends @Nullable Object> TaskFuture<T> future(Runnable task, T result) {
-        return new TaskFuture<>(Objects.requireNonNull(task), result, TaskFuture.programOf(task, creator), callbacks);
+    private <T extends @Nullable Object> ExecutorFuture<T> future(Runnable task, T result) {
+        return new ExecutorFuture<>(
+                Objects.requireNonNull(task), result, TaskFuture.programOf(task, creator), callbacks);
     }
 
-    private <T extends @Nullable Object> TaskFuture<T> send(TaskFuture<T> task) {
+    private GridFuture<@Nullable Object> sendBatch(Callable<@Nullable Object> batch, BatchAttempt attempt) {
+        ExecutorFuture<@Nullable Object> task = future(batch);
+        task.setAttempt(attempt);
+        return send(task, attempt.streams());
+    }
+
+    private <T extends @Nullable Object> ExecutorFuture<T> send(ExecutorFuture<T> task) {
         return send(task, new GeneratorUse()::streamOfTask);
     }
 
-    private <T extends @Nullable Object> TaskFuture<T> send(TaskFuture<T> task, ToLongFunction<Object> streams) {
+    private <T extends @Nullable Object> ExecutorFuture<T> send(
+            ExecutorFuture<T> task, ToLongFunction<Object> streams) {
         try {
             master.submit(task, streams);
         } catch (IllegalArgumentException e) {

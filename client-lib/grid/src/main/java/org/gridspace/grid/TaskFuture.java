@@ -25,11 +25,10 @@ import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link GridFuture} for a submitted task. {@link #run} executes the task locally in the calling thread; it
+ * The future of a submitted task, with the methods of {@code GridFuture}. {@link #run} executes the task locally in the calling thread; it
  * is meant for tasks that {@code shutdownNow} returned. Thread-safe.
  */
-final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
-        implements GridFuture<V>, DelegatingCompletionStage<V> {
+class TaskFuture<V extends @Nullable Object> extends FutureTask<V> implements DelegatingCompletionStage<V> {
     /** Notified once when the task is cancelled. */
     @FunctionalInterface
     interface CancelListener {
@@ -50,7 +49,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
     private volatile @Nullable Throwable failure;
     private volatile boolean local;
     private volatile boolean isAwaited;
-    private MapJobContext.@Nullable Attempt attempt; // set before the task is submitted
+    private @Nullable BatchAttempt attempt; // set before the task is submitted
     private @Nullable ResultCopy copy; // set before a scratch future is read into
 
     private long resultBytes; // set before the future is completed, as is the next field
@@ -69,11 +68,6 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
     /** Creates the future of a task whose function is not a wrapper, or that is not sent. */
     TaskFuture(Callable<V> task, Executor callbacks) {
         this(task, functionOf(task).getClass(), callbacks);
-    }
-
-    /** Like {@link #TaskFuture(Callable, Executor)}, for a task whose value is known in advance. */
-    TaskFuture(Runnable task, V value, Executor callbacks) {
-        this(task, value, functionOf(task).getClass(), callbacks);
     }
 
     /**
@@ -170,23 +164,19 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         cancelListener = listener;
     }
 
-    /**
-     * Marks the task as running in this process, where a thread that waits for it runs it if it has not started.
-     * Returns this future.
-     */
-    TaskFuture<V> local() {
+    /** Marks the task as running in this process, where a thread that waits for it runs it if it has not started. */
+    void setLocal() {
         local = true;
-        return this;
     }
 
-    /** Marks the task as a batch of a mapping. Returns this future. */
-    TaskFuture<V> asBatch(MapJobContext.Attempt how) {
+    /** Marks the task as a batch of a mapping. */
+    void setAttempt(BatchAttempt how) {
         attempt = how;
-        return this;
     }
 
     /** Returns how the task is sent as a batch of a mapping, or null if it is none. */
-    MapJobContext.@Nullable Attempt attempt() {
+    @Nullable
+    BatchAttempt attempt() {
         return attempt;
     }
 
@@ -277,7 +267,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         }
     }
 
-    @Override
+    /** Returns the scheduling history of the task. */
     public synchronized List<String> history() {
         return history;
     }
@@ -346,22 +336,22 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         return true;
     }
 
-    @Override
+    /** Returns the number of the task within its job. */
     public int task() {
         return number;
     }
 
-    @Override
+    /** Returns the ID of the worker that finished the task. */
     public Optional<String> worker() {
         return Optional.ofNullable(worker).map(name -> DeathCertificate.cleaned(name, MAX_WORKER));
     }
 
-    @Override
+    /** Returns the lines that the task has printed. */
     public synchronized List<String> output() {
         return printed == null ? List.of() : printed.toString().lines().toList();
     }
 
-    @Override
+    /** Queries how many workers have started the task. */
     public int attempts() {
         TaskStatusReader asked = statusReader;
         int last = Math.max(
@@ -370,7 +360,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         return asked == null ? last : last + asked.attempts(number);
     }
 
-    @Override
+    /** Queries the progress that the task last reported. */
     public Optional<TaskProgress> progress() {
         TaskStatusReader asked = statusReader;
         return asked == null ? Optional.empty() : asked.progress(number);
@@ -413,7 +403,7 @@ final class TaskFuture<V extends @Nullable Object> extends FutureTask<V>
         }
     }
 
-    @Override
+    /** Waits for the result without being interruptible. */
     public V join() {
         boolean interrupted = false;
         try {

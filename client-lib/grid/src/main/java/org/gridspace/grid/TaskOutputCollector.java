@@ -14,6 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.gridspace.client.PendingMatch;
@@ -54,8 +55,8 @@ final class TaskOutputCollector {
     private final SpaceClient client;
     private final UUID job;
     private final String name;
-    private final TaskOutput mode;
-    private final StatusLine out;
+    private final JobSettings options;
+    private final Consumer<String> out;
     private final JobLogWriter log;
     private final Set<PendingMatch<OutputEntry>> pending = ConcurrentHashMap.newKeySet();
     /**
@@ -91,15 +92,15 @@ final class TaskOutputCollector {
             SpaceClient client,
             UUID job,
             String name,
-            TaskOutput mode,
+            JobSettings options,
             IntFunction<@Nullable TaskFuture<?>> futures,
-            StatusLine out,
+            Consumer<String> out,
             JobLogWriter log) {
         this.futures = futures;
         this.client = client;
         this.job = job;
         this.name = DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE);
-        this.mode = mode;
+        this.options = options;
         this.out = out;
         this.log = log;
         this.display = new ThreadPoolExecutor(
@@ -114,7 +115,7 @@ final class TaskOutputCollector {
 
     /** Starts collecting output, if it is wanted. Called once, before the first task is sent. */
     void start() {
-        if (mode == TaskOutput.LEFT) {
+        if (!options.sendsOutput()) {
             return;
         }
         for (int i = 0; i < PENDING; i++) {
@@ -168,7 +169,7 @@ final class TaskOutputCollector {
 
     /** Blocks until all output of the task that produced the result has been shown. */
     void complete(ResultEntry result, TaskFuture<?> future) {
-        if (mode == TaskOutput.LEFT || result.number == null || result.lastOutput == null) {
+        if (!options.sendsOutput() || result.number == null || result.lastOutput == null) {
             return;
         }
         var attempt = new Attempt(result.number, result.worker);
@@ -241,9 +242,9 @@ final class TaskOutputCollector {
             }
             String worker = DeathCertificate.cleaned(String.valueOf(next.entry().worker), SHORT_NAME);
             log.add(next.entry().number + " " + worker + " ", text);
-            if (mode == TaskOutput.SHOWN) {
+            if (options.showsOutput()) {
                 String heading = "[" + name + " " + next.entry().number + " @" + worker + "] ";
-                out.print(text.lines()
+                out.accept(text.lines()
                         .filter(line -> !isRepeatedNotice(line) && !line.startsWith(ControlEntry.STACK_LINE))
                         .map(line -> heading + line + "\n")
                         .collect(Collectors.joining()));

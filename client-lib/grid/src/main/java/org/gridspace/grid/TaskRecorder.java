@@ -31,7 +31,7 @@ final class TaskRecorder {
     }
 
     private final @Nullable JobCache cache;
-    private final JobCache.@Nullable Miss miss;
+    private final @Nullable CacheMiss miss;
     private final @Nullable FailureSaver failures;
     private final PackedTask packed;
     private final CapturedValueStore captured;
@@ -41,7 +41,7 @@ final class TaskRecorder {
 
     TaskRecorder(
             @Nullable JobCache cache,
-            JobCache.@Nullable Miss miss,
+            @Nullable CacheMiss miss,
             @Nullable FailureSaver failures,
             PackedTask packed,
             CapturedValueStore captured) {

@@ -11,6 +11,9 @@ import java.util.function.LongSupplier;
  * works. The limit grows with the grid, whose slots are counted only while the job is at its limit. Thread-safe.
  */
 final class TaskWindow {
+    /** The memory that the elements and results of a mapping may take while they wait. */
+    static final long MAX_MAPPING_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
     /** The limit in a small grid. */
     static final int MIN_TASKS = 10_000;
 

@@ -28,8 +28,8 @@ final class TrustedWorkers {
         this.owner = Owner.of(credentials, grid.ownerId());
         this.key = JobKey.derive(job, credentials, grid.secret());
         this.isInProcess = grid.workerMonitor() == null;
-        this.isOwnGrid = grid.shippingMode().hasOwnWorkers() && key != null;
-        if (credentials == null && !options.owners().isEmpty() && grid.shippingMode() == ProgramTravel.STORED) {
+        this.isOwnGrid = grid.placement().hasOwnWorkers() && key != null;
+        if (credentials == null && !options.owners().isEmpty() && grid.placement() == WorkerPlacement.STANDING) {
             throw new IllegalArgumentException("the job trusts the owners " + options.owners()
                     + ", but owners can prove who they are only in a secured grid; see `gridspace keys init`");
         } else if (key == null && isRequired()) {

@@ -8,16 +8,11 @@ import org.gridspace.annotation.Internal;
  */
 @Internal
 public final class WatchedProcess {
-    private static volatile boolean isWatched;
 
     private WatchedProcess() {}
 
     /** Makes all jobs that end from now on visible. */
     public static void watch() {
-        isWatched = true;
-    }
-
-    static boolean isWatched() {
-        return isWatched;
+        JobStatusReporter.reportShortJobs();
     }
 }

@@ -7,6 +7,7 @@ import org.gridspace.discovery.MemberInfo;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OfferedJava;
 import org.gridspace.job.Owner;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.Scheduling;
 import org.gridspace.job.TaskQueues;
@@ -15,33 +16,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sandbox level, labels, memory, slots and quorum that a job requires of workers. Immutable.
  *
+ * @param java the Java feature version for which the tasks are compiled
  * @param needs the additional requirements, or null unless the master assigns tasks to specific workers
  * @param sandbox the weakest acceptable sandbox level
  * @param owner the owner of the tasks, as named in their entries
  * @param trusted the only workers that may run the tasks, or null if any may
  */
 record WorkerRequirement(
+        int java,
         @Nullable JobNeeds needs,
         SandboxDemand sandbox,
         String owner,
         @Nullable TrustedWorkers trusted) implements WorkerAvailabilityMonitor.Requirement {
 
-    static WorkerRequirement of(JobOptions options, String owner, TrustedWorkers trusted) {
+    static WorkerRequirement of(JobSettings options, int java, String owner, TrustedWorkers trusted) {
         Scheduling scheduling = options.scheduling();
         return new WorkerRequirement(
+                java,
                 scheduling.isGranted() ? scheduling.needs() : null,
                 options.sandbox(),
                 owner,
                 trusted.isRequired() ? trusted : null);
     }
 
-    /** Returns whether the worker with the given attributes currently takes tasks of the job for a Java version. */
-    boolean isMetNowBy(Map<String, String> worker, int java) {
+    /** Returns whether the worker with the given attributes currently takes tasks of the job. */
+    boolean isMetNowBy(Map<String, String> worker) {
         return acceptsTasks(worker)
                 && isCurrent(worker)
                 && !worker.containsKey(JobNeeds.RESTING)
-                && (needs == null || needs.lackOf(forJob(worker)).isEmpty())
-                && OfferedJava.of(worker).stream().anyMatch(offered -> offered.feature() >= java);
+                && (needs == null || needs.lackOf(forJob(worker)).isEmpty());
     }
 
     /** Returns whether a worker runs a release that can take this program's tasks. */
@@ -56,7 +59,9 @@ record WorkerRequirement(
                 .filter(this::acceptsTasks)
                 .toList();
         String wait = "tasks of job " + job + " are waiting ";
-        if (fit.isEmpty()) {
+        if (fit.isEmpty() && java > QueuedTaskEntry.OLDEST_JAVA) {
+            return Optional.empty(); // the JavaVersionRequirement warns
+        } else if (fit.isEmpty()) {
             return Optional.of(wait + "for a worker that runs this owner's tasks at the sandbox level " + sandbox
                     + " or above, but the grid has none");
         }
@@ -87,9 +92,8 @@ record WorkerRequirement(
     }
 
     private boolean acceptsTasks(Map<String, String> worker) {
-        return SandboxDemand.of(worker.getOrDefault("sandbox", ""))
-                        .filter(sandbox::isMetBy)
-                        .isPresent()
-                && (!"own".equals(worker.get("accepts")) || owner.equals(worker.get("owner")));
+        return OfferedJava.forTask(worker, java)
+                .filter(its -> its.takes(sandbox, owner.equals(worker.get("owner"))))
+                .isPresent();
     }
 }

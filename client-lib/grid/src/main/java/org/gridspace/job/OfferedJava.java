@@ -43,6 +43,29 @@ public record OfferedJava(int feature, SandboxDemand level, boolean isOpen) {
         return all;
     }
 
+    /**
+     * Returns the Java on which a worker would run a task that is compiled for the given version: the oldest one that is new enough.
+     *
+     * @param worker the worker's registration attributes
+     */
+    public static Optional<OfferedJava> forTask(Map<String, String> worker, int java) {
+        List<OfferedJava> all = of(worker);
+        if (all.isEmpty() && java <= QueuedTaskEntry.OLDEST_JAVA) {
+            return SandboxDemand.of(worker.getOrDefault("sandbox", ""))
+                    .map(level -> new OfferedJava(java, level, !"own".equals(worker.get("accepts"))));
+        }
+        return forTask(all, java);
+    }
+
+    static Optional<OfferedJava> forTask(List<OfferedJava> all, int java) {
+        return all.stream().filter(one -> one.feature >= java).findFirst();
+    }
+
+    /** Returns whether a task that demands a sandbox level may run on this Java. {@code isOwn} is true if the worker's user owns the task. */
+    public boolean takes(SandboxDemand demand, boolean isOwn) {
+        return demand.isMetBy(level) && (isOpen || isOwn);
+    }
+
     /** Returns the form used in registrations, such as {@code 25 os own}. */
     @Override
     public String toString() {

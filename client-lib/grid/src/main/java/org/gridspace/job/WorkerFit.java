@@ -2,7 +2,6 @@ package org.gridspace.job;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.gridspace.annotation.Internal;
 import org.gridspace.discovery.WorkerNeeds;
@@ -53,17 +52,18 @@ public final class WorkerFit {
                 && (needs.owner().equals(owner) || needs.user().equals(user) ? ownersMemoryBytes : memoryBytes)
                         >= needs.memoryBytes()
                 && slots >= needs.slotsPerTask()
-                && (javas.isEmpty() || javas.stream().anyMatch(java -> canRun(java, needs)));
+                && (javas.isEmpty() || canRun(needs));
     }
 
     private boolean isUser(WorkerNeeds needs) {
         return needs.user().isEmpty() || needs.user().equals(user);
     }
 
-    private boolean canRun(OfferedJava java, WorkerNeeds needs) {
-        Optional<SandboxDemand> weakest = SandboxDemand.of(needs.sandbox());
-        return java.feature() >= needs.java()
-                && (weakest.isEmpty() || weakest.get().isMetBy(java.level()))
-                && (java.isOpen() || isUser(needs) || needs.owner().equals(owner));
+    private boolean canRun(WorkerNeeds needs) {
+        SandboxDemand weakest = SandboxDemand.of(needs.sandbox()).orElse(SandboxDemand.PROCESS);
+        return OfferedJava.forTask(javas, needs.java())
+                .filter(java ->
+                        java.takes(weakest, isUser(needs) || needs.owner().equals(owner)))
+                .isPresent();
     }
 }

@@ -13,11 +13,11 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 
 class CompletedTaskSpliteratorTest {
-    private final List<TaskFuture<Integer>> submitted = new ArrayList<>();
+    private final List<ExecutorFuture<Integer>> submitted = new ArrayList<>();
 
     private CompletedTaskSpliterator<Integer> of(Stream<Callable<Integer>> tasks) {
         return new CompletedTaskSpliterator<>(tasks.spliterator(), task -> {
-            var future = new TaskFuture<>(task, Runnable::run);
+            var future = new ExecutorFuture<>(task, getClass(), Runnable::run);
             submitted.add(future);
             if (submitted.size() % 3 == 0) { // run in batches of three, in reverse order
                 for (int i = submitted.size() - 1; i >= submitted.size() - 3; i--) {

@@ -20,7 +20,7 @@ class MapRunTest {
     private static Stream<Outcome<Integer>> outcomes(int batchSize, Consumer<TaskFuture<Object>> first) {
         var isFirst = new AtomicBoolean(true);
         MapJobContext.Submitter submitter = (batch, attempt) -> {
-            var future = new TaskFuture<Object>(batch, Runnable::run);
+            var future = new ExecutorFuture<Object>(batch, MapRunTest.class, Runnable::run);
             if (isFirst.getAndSet(false)) {
                 first.accept(future);
             }

@@ -42,7 +42,7 @@ class TaskFutureTest {
 
     @Test
     void succeed_withAFixedValue_givesThat() throws Exception {
-        var future = new TaskFuture<>(() -> {}, "fixed", Runnable::run);
+        var future = new TaskFuture<>(() -> {}, "fixed", getClass(), Runnable::run);
 
         future.succeed("ignored");
 

@@ -79,9 +79,7 @@ public record GridWorker(
     Optional<GridWorker> with(int java) {
         return java <= QueuedTaskEntry.OLDEST_JAVA
                 ? Optional.of(this)
-                : javas.stream()
-                        .filter(its -> its.feature() >= java) // newer runtimes also run older tasks
-                        .findFirst()
+                : OfferedJava.forTask(attributes, java)
                         .map(its -> new GridWorker(
                                 id, address, slots, its.level(), its.isOpen(), owner, missing, javas, attributes));
     }
