@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import org.gridspace.grid.state.TaskWindow;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,7 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
      * Creates a spliterator that has not submitted any task yet.
      *
      * @param submission submits a task and returns its future
-     * @param window see {@link JobLifecycle#widenWindow}
+     * @param window see {@code JobLifecycle.widenWindow}
      */
     CompletedTaskSpliterator(
             Spliterator<? extends Callable<T>> tasks,

@@ -9,6 +9,7 @@ import org.gridspace.discovery.AddressRefused;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.grid.space.GridAddress;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.HostPort;

@@ -6,6 +6,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.space.GridAddress;
 import org.gridspace.keys.Identity;
 
 /** Finds the grid for a program that does not specify an address. Stateless. */

@@ -2,6 +2,7 @@ package org.gridspace.grid;
 
 import java.util.concurrent.CompletionException;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.grid.state.FailureCauses;
 
 /**
  * Thrown when an element of a {@link Mapping} has failed. The cause is the function's own exception, with its stack

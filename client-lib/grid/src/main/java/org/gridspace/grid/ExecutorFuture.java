@@ -2,6 +2,7 @@ package org.gridspace.grid;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
+import org.gridspace.grid.state.TaskFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The future that an executor returns to the program. Thread-safe. */

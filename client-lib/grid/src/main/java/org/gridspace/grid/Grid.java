@@ -12,6 +12,7 @@ import org.gridspace.client.TypedSpace;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.space.GridAddress;
 import org.gridspace.task.SharedObject;
 import org.gridspace.task.sync.GridAtomicLong;
 import org.gridspace.task.sync.GridAtomicReference;

@@ -11,6 +11,10 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.space.CurrentSpace;
+import org.gridspace.grid.space.TrackerWorkerDirectory;
+import org.gridspace.grid.space.WorkerDirectory;
+import org.gridspace.grid.state.WorkerPlacement;
 import org.gridspace.job.OwnerSecret;
 
 /**

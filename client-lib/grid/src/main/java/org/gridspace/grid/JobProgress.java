@@ -9,6 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.gridspace.grid.state.ElementCounters;
+import org.gridspace.grid.state.TaskCounters;
+import org.gridspace.grid.upload.UploadMonitor;
 import org.jspecify.annotations.Nullable;
 
 /** Reports how many tasks and elements of a job have finished, if the job's options ask for that. Thread-safe. */

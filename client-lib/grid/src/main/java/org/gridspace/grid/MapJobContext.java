@@ -6,6 +6,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import org.gridspace.grid.cache.JobCache;
+import org.gridspace.grid.map.MapBatchSizer;
+import org.gridspace.grid.state.BatchAttempt;
+import org.gridspace.grid.state.ElementCounters;
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.state.TaskWindow;
+import org.gridspace.grid.upload.UploadMonitor;
 import org.gridspace.job.Scheduling;
 import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param scheduling the job's scheduling options
  * @param line prints to standard error
  * @param serializes whether the elements are known to be sent to another process, so that their size matters
- * @param window see {@link JobLifecycle#widenWindow}
- * @param slots see {@link JobLifecycle#slots}
+ * @param window see {@code JobLifecycle.widenWindow}
+ * @param slots see {@code JobLifecycle.slots}
  * @param sizers the sizers of the job's functions, by {@link MapPlan#classes}; a thread-safe map
  * @param futures creates the future of a batch without sending it
  */

@@ -1,6 +1,6 @@
 package org.gridspace.grid;
 
-import static org.gridspace.grid.TaskWindow.MAX_MAPPING_BYTES;
+import static org.gridspace.grid.state.TaskWindow.MAX_MAPPING_BYTES;
 
 import java.util.List;
 import java.util.NavigableMap;
@@ -12,9 +12,25 @@ import java.util.function.ToLongFunction;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.failure.WorkerLost;
-import org.gridspace.grid.MapBatchResult.Part;
 import org.gridspace.grid.MapPlan.Delivery;
 import org.gridspace.grid.RunningBatches.Finished;
+import org.gridspace.grid.cache.JobCache;
+import org.gridspace.grid.map.ElementBuffer;
+import org.gridspace.grid.map.ElementSlice;
+import org.gridspace.grid.map.MapBatchSizer;
+import org.gridspace.grid.map.MapCache;
+import org.gridspace.grid.map.MapGenerators;
+import org.gridspace.grid.map.MapInputSource;
+import org.gridspace.grid.map.MapResultBuffer;
+import org.gridspace.grid.map.MapWindow;
+import org.gridspace.grid.map.SourceReader;
+import org.gridspace.grid.map.ThreadedSourceReader;
+import org.gridspace.grid.result.MapBatchResult;
+import org.gridspace.grid.result.MapBatchResult.Part;
+import org.gridspace.grid.result.ResultRefusedException;
+import org.gridspace.grid.state.BatchAttempt;
+import org.gridspace.grid.state.CacheMiss;
+import org.gridspace.grid.state.ElementCounters;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.travel.batch.BatchCollector;
 import org.gridspace.travel.batch.MapBatch;

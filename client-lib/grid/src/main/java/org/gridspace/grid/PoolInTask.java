@@ -9,6 +9,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridRunnable;
 import org.jspecify.annotations.Nullable;

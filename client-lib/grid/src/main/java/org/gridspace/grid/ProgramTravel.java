@@ -1,6 +1,7 @@
 package org.gridspace.grid;
 
 import org.gridspace.annotation.Internal;
+import org.gridspace.grid.state.WorkerPlacement;
 
 /** The ways in which a program's code is shipped to the workers of a grid. */
 @Internal

@@ -59,7 +59,7 @@ public final class ProgressBar {
         }
     }
 
-    /** Shows an upload in place of the progress; see {@link UploadMonitor.Listener}. */
+    /** Shows an upload in place of the progress; see {@code UploadMonitor.Listener}. */
     synchronized void updateUpload(String name, long sentBytes, long totalBytes, Duration elapsed) {
         if (isDue(elapsed) && !isClosed) {
             String amount =

@@ -1,6 +1,7 @@
 package org.gridspace.grid;
 
 import java.util.function.Consumer;
+import org.gridspace.grid.upload.UploadMonitor;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,6 +9,8 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.grid.map.ElementSlice;
+import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.job.ResultEntry;
 import org.jspecify.annotations.Nullable;
 

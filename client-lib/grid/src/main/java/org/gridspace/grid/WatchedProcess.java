@@ -1,6 +1,7 @@
 package org.gridspace.grid;
 
 import org.gridspace.annotation.Internal;
+import org.gridspace.grid.report.JobStatusReporter;
 
 /**
  * Records whether the user has asked to watch this process in a console. Even the shortest job then leaves a status,

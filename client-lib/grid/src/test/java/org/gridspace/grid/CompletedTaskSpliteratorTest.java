@@ -10,6 +10,7 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.grid.state.TaskFuture;
 import org.junit.jupiter.api.Test;
 
 class CompletedTaskSpliteratorTest {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.gridspace.discovery.AddressRefused;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.grid.space.GridAddress;
 import org.junit.jupiter.api.Test;
 
 class ConnectOptionsTest {

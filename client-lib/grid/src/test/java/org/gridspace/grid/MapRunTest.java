@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
+import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.job.ResultEntry.Kind;
 import org.gridspace.job.Scheduling;
 import org.junit.jupiter.api.Test;

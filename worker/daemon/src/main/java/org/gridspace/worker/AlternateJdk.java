@@ -10,6 +10,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.gridspace.child.image.Jdk;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.policy.PolicyProblem;
+import org.gridspace.worker.job.TaskAdmissionPolicy;
+import org.gridspace.worker.job.TaskJdk;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.jspecify.annotations.Nullable;

@@ -20,9 +20,21 @@ import org.gridspace.job.TaskQueues;
 import org.gridspace.vocabulary.HostPort;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
+import org.gridspace.worker.input.InputProvider;
+import org.gridspace.worker.input.LocalInputProvider;
+import org.gridspace.worker.job.ActiveJob;
+import org.gridspace.worker.job.TaskAdmissionPolicy;
+import org.gridspace.worker.job.TaskJdk;
+import org.gridspace.worker.job.WorkerLimits;
+import org.gridspace.worker.lease.LeasedTask;
+import org.gridspace.worker.lease.TaskLeasePolicy;
+import org.gridspace.worker.lease.TaskQueue;
+import org.gridspace.worker.result.CrashJournal;
+import org.gridspace.worker.runner.TaskRunnerProvider;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.TaskRunner;
 import org.gridspace.worker.share.UsageLedger;
+import org.gridspace.worker.slot.FaultHandler;
 
 /**
  * Runs a program's tasks in that program's own process, without a sandbox, taking them from a space that only the

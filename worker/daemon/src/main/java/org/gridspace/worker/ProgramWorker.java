@@ -14,6 +14,8 @@ import org.gridspace.policy.Confinement;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.sandbox.SandboxLevel;
+import org.gridspace.worker.take.WantedSpaces;
+import org.gridspace.worker.take.WorkerPresence;
 import org.jspecify.annotations.Nullable;
 
 /**

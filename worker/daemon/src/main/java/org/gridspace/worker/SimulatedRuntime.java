@@ -11,6 +11,15 @@ import java.util.function.IntSupplier;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.wire.Reply;
+import org.gridspace.worker.input.CodeCache;
+import org.gridspace.worker.input.InputProvider;
+import org.gridspace.worker.input.LocalInputProvider;
+import org.gridspace.worker.job.ActiveJob;
+import org.gridspace.worker.job.TaskAdmissionPolicy;
+import org.gridspace.worker.job.TaskJdk;
+import org.gridspace.worker.job.WorkerLimits;
+import org.gridspace.worker.lease.LeasedTask;
+import org.gridspace.worker.runner.TaskRunnerProvider;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.gridspace.worker.sandbox.TaskRunner;
 

@@ -3,6 +3,9 @@ package org.gridspace.worker;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
+import org.gridspace.worker.job.TaskAdmissionPolicy;
+import org.gridspace.worker.job.TaskJdk;
+import org.gridspace.worker.runner.TaskRunnerProvider;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxLevel;
 

@@ -12,6 +12,9 @@ import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.worker.job.TaskAdmissionPolicy;
+import org.gridspace.worker.job.WorkerLimits;
+import org.gridspace.worker.lease.TaskLeasePolicy;
 import org.gridspace.worker.sandbox.MachineMemory;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.jspecify.annotations.Nullable;
@@ -269,6 +272,7 @@ public record WorkerConfig(
      * Returns whether the worker serves only the program that started it, in which case it does not warn about refusing
      * other users' tasks.
      */
+    @Override
     public boolean alone() {
         return programSecret != null;
     }

@@ -22,7 +22,30 @@ import java.util.function.Consumer;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.vocabulary.DualClockTime;
+import org.gridspace.worker.job.TaskJdk;
+import org.gridspace.worker.job.TaskOutcomeCounters;
+import org.gridspace.worker.job.TaskOutputLog;
+import org.gridspace.worker.job.WorkerLimits;
+import org.gridspace.worker.lease.LeasedTask;
+import org.gridspace.worker.lease.OverdueTaskMonitor;
+import org.gridspace.worker.lease.RenewedLease;
+import org.gridspace.worker.lease.TaskCommitter;
+import org.gridspace.worker.lease.TaskLeasePolicy;
+import org.gridspace.worker.lease.TaskQueue;
+import org.gridspace.worker.runner.TaskRunnerProvider;
+import org.gridspace.worker.runner.UsageMeter;
 import org.gridspace.worker.share.UsageLedger;
+import org.gridspace.worker.slot.BlockedTaskMonitor;
+import org.gridspace.worker.slot.FaultHandler;
+import org.gridspace.worker.slot.Slot;
+import org.gridspace.worker.slot.SlotThreads;
+import org.gridspace.worker.take.FairShareScheduler;
+import org.gridspace.worker.take.JobWatcher;
+import org.gridspace.worker.take.OfferPublisher;
+import org.gridspace.worker.take.SpaceFeeds;
+import org.gridspace.worker.take.SpaceTaskFeed;
+import org.gridspace.worker.take.WantedSpaces;
+import org.gridspace.worker.timing.TimingRecorder;
 
 /**
  * Implements the task loop that every kind of worker uses, with or without a sandbox. The loop takes tasks from spaces,

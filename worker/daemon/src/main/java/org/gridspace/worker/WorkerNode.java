@@ -39,13 +39,27 @@ import org.gridspace.policy.SandboxProfile;
 import org.gridspace.vocabulary.HostPort;
 import org.gridspace.worker.idle.IdleMonitor;
 import org.gridspace.worker.idle.RunConditions;
+import org.gridspace.worker.input.TransferStats;
+import org.gridspace.worker.job.TaskAdmissionPolicy;
+import org.gridspace.worker.job.TaskJdk;
+import org.gridspace.worker.job.WorkerLimits;
+import org.gridspace.worker.lease.TaskQueue;
 import org.gridspace.worker.peer.ChunkExchange;
+import org.gridspace.worker.result.CrashJournal;
+import org.gridspace.worker.runner.JobProcessPool;
+import org.gridspace.worker.runner.TaskRunnerProvider;
 import org.gridspace.worker.sandbox.OwnerAllowance;
 import org.gridspace.worker.sandbox.ProcessPriority;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxConfig;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.gridspace.worker.sandbox.TaskRunner;
+import org.gridspace.worker.slot.FaultHandler;
+import org.gridspace.worker.slot.WorkerHealth;
+import org.gridspace.worker.take.SpaceFeeds;
+import org.gridspace.worker.take.TrackerPresence;
+import org.gridspace.worker.take.WantedSpaces;
+import org.gridspace.worker.take.WorkerPresence;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -19,6 +19,7 @@ import org.gridspace.grid.GridFuture;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.TaskProgress;
 import org.gridspace.worker.SharedTasks.Note;
+import org.gridspace.worker.runner.TaskRateLimiter;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

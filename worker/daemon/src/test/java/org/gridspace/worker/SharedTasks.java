@@ -30,7 +30,7 @@ public final class SharedTasks {
         public String key;
         public String text;
 
-        static Note of(UUID job, String key, String text) {
+        public static Note of(UUID job, String key, String text) {
             Note note = new Note();
             note.job = job;
             note.key = key;

@@ -24,6 +24,7 @@ import org.gridspace.job.TimingEntry;
 import org.gridspace.job.TimingReport;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridFunction;
+import org.gridspace.worker.result.FaultReporter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;

@@ -28,7 +28,7 @@ public record TestSpace(SpaceServer server, GridMember member) implements AutoCl
         return new TestSpace(server, member);
     }
 
-    static SpaceServer startServer(String name) throws Exception {
+    public static SpaceServer startServer(String name) throws Exception {
         return SpaceServer.start(
                 new SpaceServerConfig(name, GridNetwork.LOOPBACK, 0, UUID.randomUUID(), ConnectionLimits.standard()));
     }

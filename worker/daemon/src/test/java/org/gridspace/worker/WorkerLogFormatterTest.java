@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 class WorkerLogFormatterTest {
     private static LogRecord record(Level level, String text) {
         var record = new LogRecord(level, text);
-        record.setLoggerName("org.gridspace.worker.Slot");
+        record.setLoggerName("org.gridspace.worker.slot.Slot");
         return record;
     }
 
     @Test
     void format_ofALine_beginsWithTheLevelWhateverTheLanguage() {
         assertThat(new WorkerLogFormatter().format(record(Level.WARNING, "no {0} here")))
-                .isEqualTo("WARNING org.gridspace.worker.Slot: no {0} here" + System.lineSeparator());
+                .isEqualTo("WARNING org.gridspace.worker.slot.Slot: no {0} here" + System.lineSeparator());
     }
 
     @Test
@@ -24,7 +24,7 @@ class WorkerLogFormatterTest {
         LogRecord record = record(Level.SEVERE, "failed");
         record.setThrown(new IllegalStateException("why"));
         assertThat(new WorkerLogFormatter().format(record))
-                .startsWith("SEVERE org.gridspace.worker.Slot: failed")
+                .startsWith("SEVERE org.gridspace.worker.slot.Slot: failed")
                 .contains("IllegalStateException: why", "\tat org.gridspace.worker.WorkerLogFormatterTest");
     }
 

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.gridspace.viewer.metrics.Metric;
 import org.gridspace.viewer.metrics.Scrape;
-import org.gridspace.worker.TransferStats;
 import org.gridspace.worker.WorkerNode;
 import org.gridspace.worker.WorkerStats;
+import org.gridspace.worker.input.TransferStats;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the worker of this process. The counters keep growing when a node restarts its worker. Thread-safe. */

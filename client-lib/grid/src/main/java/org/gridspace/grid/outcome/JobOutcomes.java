@@ -1,0 +1,123 @@
+package org.gridspace.grid.outcome;
+
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.gridspace.failure.GridException;
+import org.gridspace.failure.TaskFailed;
+import org.gridspace.grid.connection.JobConnection;
+import org.gridspace.grid.connection.SpaceStateUse;
+import org.gridspace.grid.report.CreditReporter;
+import org.gridspace.grid.result.JobSharedHeap;
+import org.gridspace.grid.result.ResultReader;
+import org.gridspace.grid.space.SpaceFailures;
+import org.gridspace.grid.space.SpaceOutage;
+import org.gridspace.grid.state.JobContext;
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.state.TrustedWorkers;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.task.heap.HeapFailure;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the results of a job's tasks, after showing their output and fetching their shared objects. Thread-safe. */
+public final class JobOutcomes implements JobTasks.Outcomes {
+    private final TrustedWorkers trusted;
+    private final SpaceOutage outage;
+    private final SpaceStateUse state;
+    private final Supplier<JobConnection> connection;
+    private final ResultReader reader;
+    private final JobSharedHeap heap;
+    private final CreditReporter credits;
+    private final Consumer<@Nullable String> onWorker;
+
+    public JobOutcomes(
+            JobContext job,
+            SpaceStateUse state,
+            Supplier<JobConnection> connection,
+            ResultReader reader,
+            JobSharedHeap heap,
+            CreditReporter credits,
+            Consumer<@Nullable String> onWorker) {
+        this.trusted = job.trusted();
+        this.outage = job.outage();
+        this.state = state;
+        this.connection = connection;
+        this.reader = reader;
+        this.heap = heap;
+        this.credits = credits;
+        this.onWorker = onWorker;
+    }
+
+    @Override
+    public void read(
+            TaskResultEntry result,
+            boolean isTrusted,
+            long arrivedNanos,
+            TaskFuture<?> printsTo,
+            TaskFuture<?> into,
+            Consumer<TaskFuture<?>> then) {
+        if (trusted.needsProof()
+                && !isTrusted
+                && !ResultEntry.Kind.CANCELLED.toString().equals(result.kind)) {
+            discard(result);
+            into.fail(new TaskFailed(
+                    "the job is for trusted workers only, but an untrusted worker has returned a result"));
+            then.accept(into);
+            return;
+        }
+        reader.schedule(result, () -> {
+            boolean isReady = false;
+            try {
+                if (catchUp(arrivedNanos)) {
+                    connection.get().output().complete(result, printsTo);
+                    isReady = true;
+                } else {
+                    into.fail(state.lost("was unreachable for too long"));
+                }
+            } finally {
+                if (!isReady) {
+                    then.accept(into);
+                }
+            }
+            if (isReady) {
+                reader.complete(into, result, isTrusted, then);
+            }
+        });
+    }
+
+    /**
+     * Fetches the changes to shared objects, and waits for the end of an outage if necessary. Returns false if they are
+     * lost, in which case the program would see the result without the task's other effects.
+     */
+    private boolean catchUp(long arrivedNanos) {
+        try {
+            do {
+                try {
+                    return heap.catchUp(arrivedNanos);
+                } catch (HeapFailure e) {
+                    outage.report(e);
+                }
+            } while (outage.awaitEnd());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    /** Releases a result that will not be read. May block. */
+    public void discard(TaskResultEntry result) {
+        connection.get().output().discard(result);
+        reader.discard(result, trusted.haveProduced(result));
+    }
+
+    @Override
+    public void onAccepted(ResultEntry result) {
+        credits.recordResult(result);
+        onWorker.accept(result.worker);
+    }
+
+    @Override
+    public GridException toFailure(Throwable why) {
+        return SpaceFailures.ofTask(connection.get().client().address(), why);
+    }
+}

@@ -1,0 +1,434 @@
+package org.gridspace.grid.outcome;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.failure.GridException;
+import org.gridspace.failure.TaskFailed;
+import org.gridspace.grid.dispatch.DispatchedTask;
+import org.gridspace.grid.dispatch.JobDispatcher;
+import org.gridspace.grid.dispatch.ResultVote;
+import org.gridspace.grid.result.FailureLocation;
+import org.gridspace.grid.result.MapBatchResult;
+import org.gridspace.grid.result.ResultReader;
+import org.gridspace.grid.result.ResultRefusedException;
+import org.gridspace.grid.space.SpaceOutage;
+import org.gridspace.grid.state.JobContext;
+import org.gridspace.grid.state.JobLifecycle;
+import org.gridspace.grid.state.SubmittedTask;
+import org.gridspace.grid.state.TaskCounters;
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.state.TaskStatusReader;
+import org.gridspace.grid.state.TrustedWorkers;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.TaskBatch;
+import org.gridspace.job.TaskResultEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects the futures of a job's tasks with the {@link JobDispatcher}. It keeps each task's entry until the task has
+ * finished, so that the task can be sent again. Thread-safe.
+ */
+public final class JobTasks {
+    /** The memory limit for these entries: a quarter of the heap, but enough for two tasks of maximum size. */
+    private static final int MAX_KIBIBYTES = (int) Math.min(
+            Integer.MAX_VALUE,
+            Math.max(2L * QueuedTaskEntry.MAX_BYTES, Runtime.getRuntime().maxMemory() / 4) >> 10);
+
+    private final JobDispatcher dispatcher;
+    private final JobLifecycle lifecycle;
+    private final TrustedWorkers trusted;
+    private final Outcomes outcomes;
+    private final SpaceOutage outage;
+    private final Semaphore freeKibibytes;
+    private volatile boolean isWithdrawn;
+
+    /** The parts of the master that handle the outcomes of tasks. */
+    public interface Outcomes {
+        /**
+         * Completes {@code into} from a result, immediately or on another thread, and then runs {@code then}.
+         *
+         * @param printsTo the future that receives the task's output
+         */
+        void read(
+                TaskResultEntry result,
+                boolean isTrusted,
+                long arrivedNanos,
+                TaskFuture<?> printsTo,
+                TaskFuture<?> into,
+                Consumer<TaskFuture<?>> then);
+
+        /** Called when a result is accepted as the outcome of its task. */
+        void onAccepted(ResultEntry result);
+
+        /** Returns the exception with which to fail a task that has no result. */
+        GridException toFailure(Throwable why);
+    }
+
+    /** Returns the memory limit that all jobs of a grid share, with one permit for each KiB. */
+    public static Semaphore newMemoryLimit() {
+        return new Semaphore(MAX_KIBIBYTES);
+    }
+
+    public JobTasks(JobContext job, JobDispatcher dispatcher, Outcomes outcomes) {
+        this.freeKibibytes = job.grid().taskMemory();
+        this.dispatcher = dispatcher;
+        this.lifecycle = job.lifecycle();
+        this.trusted = job.trusted();
+        this.outage = job.outage();
+        this.outcomes = outcomes;
+    }
+
+    /**
+     * Passes a task to the dispatcher, blocking until it fits within the memory limit.
+     *
+     * @param entry the task's entry without the fields that differ between attempts
+     * @param isRepeatable see {@link DispatchedTask#isRepeatable}
+     * @param recorder null if the job keeps nothing on the disk
+     */
+    public void send(
+            SubmittedTask submitted,
+            QueuedTaskEntry entry,
+            boolean isRepeatable,
+            TaskStatusReader status,
+            @Nullable TaskRecorder recorder) {
+        int bytes = entry.task == null ? 0 : entry.task.length;
+        int kibibytes = bytes >> 10;
+        lifecycle.statistics().addTaskBytes(bytes);
+        try {
+            if (!freeKibibytes.tryAcquire(kibibytes)) { // an interrupted thread may submit unless it has to wait
+                freeKibibytes.acquire(kibibytes);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RejectedExecutionException(
+                    "interrupted while waiting to submit: unfinished tasks already fill a quarter of the heap", e);
+        }
+        var task = new Task(submitted, entry, isRepeatable, recorder);
+        submitted.future().submitted(submitted.number(), status, mayInterrupt -> {
+            task.addHistory("cancelled");
+            task.stopReading();
+            dispatcher.withdraw(task, mayInterrupt);
+            if (outage.isOngoing()) {
+                lifecycle.drop(submitted);
+            }
+        });
+        submitted.atEnd(() -> {
+            freeKibibytes.release(kibibytes);
+            task.stopReading();
+            dispatcher.forget(task);
+            if (recorder != null) {
+                recorder.end();
+            }
+        });
+        dispatcher.submit(task);
+    }
+
+    /**
+     * Returns the tasks that no worker has started, in submission order, and cancels all others. The batches of a mapping
+     * are always cancelled, because the mapping waits for them and the program has never seen them.
+     */
+    public List<Runnable> withdrawAll() {
+        List<SubmittedTask> tasks = new ArrayList<>(lifecycle.unfinished());
+        Set<Integer> unstarted = dispatcher.withdrawUnstarted();
+        tasks.addAll(lifecycle.unfinished()); // including those that other threads have submitted meanwhile
+        List<Runnable> neverStarted = new ArrayList<>();
+        tasks.stream()
+                .distinct()
+                .filter(task -> !task.hasValue())
+                .sorted(Comparator.comparingInt(SubmittedTask::number))
+                .forEach(task -> {
+                    if (!unstarted.contains(task.number())) {
+                        task.future().cancel(true);
+                        return;
+                    }
+                    if (task.isBatch()) {
+                        task.future().cancel(false);
+                    } else if (!task.future().isDone()) {
+                        neverStarted.add(task.future());
+                    }
+                    lifecycle.drop(task);
+                });
+        isWithdrawn = true;
+        if (outage.isOngoing()) {
+            releaseCancelled();
+        }
+        return neverStarted;
+    }
+
+    /**
+     * Ends the cancelled tasks during an outage, without waiting until their workers have stopped them. After
+     * {@link #withdrawAll}, this includes the tasks whose values have yet to be fetched.
+     */
+    public void releaseCancelled() {
+        for (SubmittedTask task : lifecycle.unfinished()) {
+            if (isWithdrawn) {
+                task.future().cancel(true);
+            }
+            if (task.future().isCancelled()) {
+                lifecycle.drop(task);
+            }
+        }
+    }
+
+    private final class Task implements DispatchedTask {
+        private final SubmittedTask submitted;
+        private final QueuedTaskEntry entry;
+        private final boolean isRepeatable;
+        private final @Nullable TaskRecorder recorder;
+
+        /** The future into which the latest result is read. Cancelling it ends the download of a large result. */
+        private volatile @Nullable TaskFuture<?> reading;
+
+        private volatile long fileBytes;
+
+        private volatile boolean avoidsBatches;
+        private volatile boolean runsAlone;
+        private volatile boolean isStopRequested;
+        private volatile long lastAttemptNanos;
+
+        Task(SubmittedTask submitted, QueuedTaskEntry entry, boolean isRepeatable, @Nullable TaskRecorder recorder) {
+            this.recorder = recorder;
+            this.submitted = submitted;
+            this.entry = entry;
+            this.isRepeatable = isRepeatable;
+        }
+
+        @Override
+        public int number() {
+            return submitted.number();
+        }
+
+        @Override
+        public int java() {
+            return Objects.requireNonNull(entry.java);
+        }
+
+        @Override
+        public QueuedTaskEntry newAttempt(String queue, String avoids) {
+            submitted.setHasValue(false);
+            lastAttemptNanos = System.nanoTime();
+            return newAttempt(queue, avoids, null, entry.task);
+        }
+
+        /** The tasks of an in-process grid each get a thread, so that they can be interrupted one by one. */
+        @Override
+        public @Nullable QueuedTaskEntry batchableEntry() {
+            boolean isSmall = entry.task != null && entry.task.length <= TaskBatch.MAX_ITEM_BYTES;
+            return isSmall && isRepeatable && !avoidsBatches && !trusted.areInProcess() ? entry : null;
+        }
+
+        @Override
+        public void avoidBatches() {
+            avoidsBatches = true;
+        }
+
+        @Override
+        public void runAlone() {
+            avoidBatches();
+            runsAlone = true;
+        }
+
+        @Override
+        public void requestStop() {
+            isStopRequested = true;
+        }
+
+        @Override
+        public boolean isStopRequested() {
+            return isStopRequested;
+        }
+
+        @Override
+        public QueuedTaskEntry newBatchAttempt(String queue, List<byte[]> tasks) {
+            return newAttempt(queue, "", tasks.size(), TaskBatch.encode(tasks));
+        }
+
+        private QueuedTaskEntry newAttempt(
+                String queue, String avoids, @Nullable Integer count, byte @Nullable [] task) {
+            QueuedTaskEntry attempt = entry.withoutTask();
+            attempt.count = count;
+            attempt.number = number();
+            attempt.attempt = ThreadLocalRandom.current().nextLong();
+            attempt.queuedMillis = lifecycle.statistics().ageMillis();
+            attempt.queue = queue;
+            attempt.avoids = avoids;
+            attempt.runsAlone = runsAlone && count == null ? true : null;
+            attempt.task = task;
+            JobKey key = trusted.key();
+            attempt.proof = key == null ? null : key.proof(attempt);
+            return attempt;
+        }
+
+        @Override
+        public boolean isRepeatable() {
+            return isRepeatable;
+        }
+
+        @Override
+        public boolean isOfMapping() {
+            return submitted.isBatch();
+        }
+
+        @Override
+        public String failedAt() {
+            return submitted.future().failedAt();
+        }
+
+        @Override
+        public int maxRetries() {
+            return submitted.future().maxRetries();
+        }
+
+        @Override
+        public boolean isDone() {
+            return submitted.future().isDone();
+        }
+
+        @Override
+        public void addHistory(String line) {
+            submitted.future().addHistory(DeathCertificate.cleaned(line, DeathCertificate.MAX_LINE));
+        }
+
+        @Override
+        public void onArrival(TaskResultEntry result) {
+            submitted.setHasValue(TaskCounters.hasReturned(result.kind));
+        }
+
+        @Override
+        public CompletableFuture<ResultVote> read(TaskResultEntry result, boolean isTrusted, long arrivedNanos) {
+            submitted.future().recordAttempt();
+            TaskFuture<?> trial = submitted.future().newScratchFuture();
+            reading = trial;
+            if (recorder != null) {
+                recorder.beforeReading(result, trial);
+            }
+            if (isDone()) {
+                trial.cancel(false);
+            }
+            var vote = new CompletableFuture<ResultVote>();
+            outcomes.read(result, isTrusted, arrivedNanos, submitted.future(), trial, read -> {
+                fileBytes = read.resultBytes();
+                vote.complete(review(voteOf(result, read, isTrusted), arrivedNanos));
+            });
+            return vote;
+        }
+
+        /** Accounts for outages in a vote that is a failure, after which the task may have to run again. */
+        private ResultVote review(ResultVote vote, long arrivedNanos) {
+            Throwable failure = vote.failure();
+            if (failure == null) {
+                return vote;
+            }
+            submitted.setHasValue(false);
+            GridException aborted = lifecycle.abortCause();
+            if (aborted != null) { // the job has spared this task for the sake of its value
+                lifecycle.fail(submitted, aborted);
+                return vote;
+            }
+            boolean isLost = ResultReader.isTransferFailure(vote.result(), failure)
+                    && (outage.hasOccurredSince(lastAttemptNanos) || outage.hasOccurredSince(arrivedNanos));
+            if (!isLost && !isDone() && !vote.isCancellation()) {
+                lifecycle.statistics().failures().addAttempt(number(), vote.result(), failure);
+            }
+            return isLost ? ResultVote.lost(vote.result()) : vote;
+        }
+
+        void stopReading() {
+            TaskFuture<?> trial = reading;
+            if (trial != null) {
+                trial.cancel(false);
+            }
+        }
+
+        private ResultVote voteOf(TaskResultEntry result, TaskFuture<?> trial, boolean isTrusted) {
+            if (!trial.isDone()) {
+                return new ResultVote(result, null, new TaskFailed("cannot read the task's result"), false, isTrusted);
+            }
+            Throwable failure = trial.isCancelled() ? new CancellationException() : trial.failure();
+            if (failure == null) {
+                if (!isTrusted && submitted.isBatch() && trial.join() instanceof Object[] items) {
+                    MapBatchResult.cleanFailuresIn(items);
+                }
+                return new ResultVote(result, trial.join(), null, false, isTrusted);
+            }
+            boolean isRefused =
+                    TaskCounters.hasReturned(result.kind) && failure.getCause() instanceof ResultRefusedException;
+            return new ResultVote(
+                    result,
+                    null,
+                    trusted.areInProcess() ? failure : FailureLocation.addTo(failure, result),
+                    isRefused,
+                    isTrusted);
+        }
+
+        @Override
+        public void end(List<ResultVote> agreeing) {
+            if (lifecycle.finish(number()) == null) {
+                return;
+            } else if (recorder == null) {
+                deliver(agreeing);
+            } else {
+                recorder.onOutcome(submitted, agreeing.get(0), () -> deliver(agreeing));
+            }
+        }
+
+        private void deliver(List<ResultVote> agreeing) {
+            try {
+                agreeing.forEach(each -> outcomes.onAccepted(each.result()));
+                complete(submitted.future(), agreeing.get(0));
+            } finally {
+                lifecycle.end(submitted);
+            }
+        }
+
+        private void complete(TaskFuture<?> future, ResultVote vote) {
+            future.setWorker(vote.result().worker);
+            if (!future.isDone()) {
+                long bytes = ResultReader.sizeOf(vote.result());
+                future.setResult(vote.result().kind, bytes + fileBytes);
+                lifecycle.statistics().addResultBytes(bytes);
+            }
+            Throwable failure = vote.failure();
+            if (vote.isCancellation() || future.isCancelled()) {
+                lifecycle.counters().cancelled();
+                future.cancel(false);
+            } else if (failure == null) {
+                if (vote.value() instanceof Object[] items && submitted.isBatch()) {
+                    List<Throwable> failed = MapBatchResult.failuresIn(items);
+                    lifecycle.statistics().failures().addElements(number(), vote.result(), failed);
+                }
+                future.succeed(vote.value());
+            } else {
+                lifecycle.counters().failed();
+                future.fail(failure);
+            }
+        }
+
+        @Override
+        public void fail(Throwable why) {
+            GridException failure = outcomes.toFailure(why);
+            if (recorder == null) {
+                lifecycle.fail(submitted, failure);
+            } else {
+                recorder.onFailure(submitted, failure, () -> lifecycle.fail(submitted, failure));
+            }
+        }
+
+        @Override
+        public void withdrawn() {
+            lifecycle.drop(submitted);
+        }
+    }
+}

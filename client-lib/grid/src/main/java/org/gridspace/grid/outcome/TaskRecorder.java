@@ -1,0 +1,117 @@
+package org.gridspace.grid.outcome;
+
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.code.PackedTask;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.failure.GridException;
+import org.gridspace.grid.cache.JobCache;
+import org.gridspace.grid.dispatch.ResultVote;
+import org.gridspace.grid.state.CacheMiss;
+import org.gridspace.grid.state.ResultCopy;
+import org.gridspace.grid.state.SubmittedTask;
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.upload.CapturedValueStore;
+import org.gridspace.job.ResultEntry;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the outcome of one task to the disk before the program sees it: a value to the cache, and a failure for a replay. Thread-safe. */
+public final class TaskRecorder {
+    private static final int THREADS = 4;
+    private static final long IDLE_SECONDS = 5;
+
+    /** Copies and hashes files, so that the threads that deliver results do not wait for them. */
+    private static final ThreadPoolExecutor DISK = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            DaemonThreads.named("gridspace-recorder"));
+
+    static {
+        DISK.allowCoreThreadTimeOut(true);
+    }
+
+    private final @Nullable JobCache cache;
+    private final @Nullable CacheMiss miss;
+    private final @Nullable FailureSaver failures;
+    private final PackedTask packed;
+    private final CapturedValueStore captured;
+    private final Map<ResultEntry, ResultCopy> copies =
+            new IdentityHashMap<>(1); // guarded by this, as is the next field
+    private boolean isOver;
+
+    public TaskRecorder(
+            @Nullable JobCache cache,
+            @Nullable CacheMiss miss,
+            @Nullable FailureSaver failures,
+            PackedTask packed,
+            CapturedValueStore captured) {
+        this.cache = cache;
+        this.miss = miss;
+        this.failures = failures;
+        this.packed = packed;
+        this.captured = captured;
+    }
+
+    /** Has a result copied while it is read into a future, because it may turn out to be the task's outcome. */
+    synchronized void beforeReading(ResultEntry result, TaskFuture<?> into) {
+        if (cache != null && !isOver) {
+            ResultCopy copy = cache.newCopy();
+            copies.put(result, copy);
+            into.setCopy(copy);
+        }
+    }
+
+    private synchronized @Nullable ResultCopy copyOf(ResultEntry result) {
+        return copies.get(result);
+    }
+
+    /** Records the accepted outcome, and then runs an action, possibly on another thread. */
+    void onOutcome(SubmittedTask task, ResultVote vote, Runnable then) {
+        ResultCopy copy = vote.failure() == null ? copyOf(vote.result()) : null;
+        Runnable saving = failures == null || vote.isCancellation()
+                ? null
+                : failures.saverOf(task, packed, captured, vote.value(), vote.failure(), vote.result());
+        run(saving != null || copy != null && miss != null && (copy.isSlow() || miss.isSlow()), then, () -> {
+            if (cache != null && miss != null && copy != null) {
+                cache.keep(miss, task.number(), vote, copy);
+            }
+            if (saving != null) {
+                saving.run();
+            }
+        });
+    }
+
+    /** Like {@link #onOutcome}, for a task that has no result. */
+    void onFailure(SubmittedTask task, GridException why, Runnable then) {
+        Runnable saving = failures == null ? null : failures.saverOf(task, packed, captured, null, why, null);
+        run(saving != null, then, saving == null ? () -> {} : saving);
+    }
+
+    private static void run(boolean isSlow, Runnable then, Runnable writing) {
+        Runnable both = () -> {
+            try {
+                writing.run();
+            } finally {
+                then.run();
+            }
+        };
+        if (isSlow) {
+            DISK.execute(both);
+        } else {
+            both.run();
+        }
+    }
+
+    /** Deletes the copies that have not been stored. Called when the task has ended. */
+    synchronized void end() {
+        isOver = true;
+        copies.values().forEach(ResultCopy::discard);
+        copies.clear();
+    }
+}

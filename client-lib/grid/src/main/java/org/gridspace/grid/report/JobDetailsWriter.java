@@ -1,0 +1,81 @@
+package org.gridspace.grid.report;
+
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceClockEstimate;
+import org.gridspace.grid.state.JobStatistics;
+import org.gridspace.grid.state.TaskCounters;
+import org.gridspace.job.JobDetails;
+import org.gridspace.job.JobDetailsEntry;
+import org.gridspace.vocabulary.DualClockTime;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a job's {@link JobDetails} to the space. Confined by the lock of its {@link JobStatusReporter}. */
+final class JobDetailsWriter {
+    /** Both pauses are a little shorter than meant, because they are checked once per second. */
+    private static final long CHANGE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
+    private static final long REFRESH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(JobDetails.REFRESH_MILLIS - 500);
+
+    /** The size from which changes wait for the longer pause. */
+    private static final int LARGE_BYTES = 8 << 10;
+
+    private final SpaceClient client;
+    private final UUID job;
+    private final JobStatistics statistics;
+    private final Executor threads;
+    private final long leaseMillis;
+    private final ReplacedEntry entry;
+    private final SpaceClockEstimate clock = new SpaceClockEstimate();
+    private volatile boolean isLarge;
+    private CompletableFuture<?> writing = CompletableFuture.completedFuture(null);
+    private TaskCounters.@Nullable Counts lastCounts;
+    private long lastFailures;
+    private DualClockTime writtenAt = DualClockTime.now();
+
+    /** @param threads runs the writes, which may block */
+    JobDetailsWriter(SpaceClient client, UUID job, JobStatistics statistics, Executor threads, long leaseMillis) {
+        this.client = client;
+        this.job = job;
+        this.statistics = statistics;
+        this.threads = threads;
+        this.leaseMillis = leaseMillis;
+        this.entry = new ReplacedEntry(client, leaseMillis);
+    }
+
+    boolean isDue(TaskCounters.Counts counts, DualClockTime now) {
+        if (!writing.isDone() || !SpaceClockEstimate.isAvailable(client)) {
+            return false;
+        }
+        long nanos = now.nanosSince(writtenAt);
+        boolean hasChanged = !counts.equals(lastCounts) || statistics.failures().total() != lastFailures;
+        if (hasChanged && !isLarge) {
+            return lastCounts == null || nanos > CHANGE_PAUSE_NANOS;
+        }
+        boolean isNeeded = hasChanged || counts.unfinished() > 0 || writing.isCompletedExceptionally();
+        return nanos > (isNeeded ? REFRESH_PAUSE_NANOS : TimeUnit.MILLISECONDS.toNanos(leaseMillis) / 3);
+    }
+
+    /** Writes the details after any earlier write has ended. The future completes normally even if writing fails. */
+    CompletableFuture<?> write(TaskCounters.Counts counts, boolean isFinal, DualClockTime now) {
+        if (SpaceClockEstimate.isAvailable(client)) {
+            lastCounts = counts;
+            lastFailures = statistics.failures().total();
+            writtenAt = now;
+            writing = writing.handle((done, failure) -> true)
+                    .thenComposeAsync(ready -> clock.update(client), threads)
+                    .thenComposeAsync(known -> entry.write(encode(counts, isFinal)), threads);
+        }
+        return writing.handle((done, failure) -> true);
+    }
+
+    private JobDetailsEntry encode(TaskCounters.Counts counts, boolean isFinal) {
+        JobDetailsEntry encoded =
+                statistics.details(job, counts.unfinished(), isFinal, clock).toEntry();
+        isLarge = encoded.data != null && encoded.data.length > LARGE_BYTES;
+        return encoded;
+    }
+}

@@ -1,0 +1,74 @@
+package org.gridspace.grid.result;
+
+import java.util.Arrays;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.failure.TaskFailed;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the name of the worker's machine to the failure of a task. The task's own exception keeps its class and message,
+ * and gets the name as the last line of its stack trace. Stateless.
+ */
+public final class FailureLocation {
+    private static final int MAX_NAME = 100;
+    private static final String FRAME_CLASS = "gridspace";
+    private static final String FRAME_METHOD = "worker";
+
+    private FailureLocation() {}
+
+    /** Returns the failure that a result has caused, or a copy of it, with the name of the machine. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // a task's exception may override its methods, or be malformed
+    public static Throwable addTo(Throwable failure, TaskResultEntry result) {
+        String machine = result.machine;
+        try {
+            return machine == null
+                    ? failure
+                    : add(failure, result, "on machine " + DeathCertificate.cleaned(machine, MAX_NAME));
+        } catch (RuntimeException | StackOverflowError e) {
+            return failure;
+        }
+    }
+
+    /** Returns the name of the machine that has sent a result, or an empty string if it is unknown. */
+    public static String machineOf(ResultEntry result) {
+        return result instanceof TaskResultEntry known && known.machine != null
+                ? DeathCertificate.cleaned(known.machine, MAX_NAME)
+                : "";
+    }
+
+    private static Throwable add(Throwable failure, ResultEntry result, String place) {
+        if (ResultEntry.Kind.THREW.toString().equals(result.kind) && !(failure.getCause() instanceof RemoteTrace)) {
+            addFrame(failure, place);
+            return failure;
+        }
+        Throwable copy = withMessage(failure, failure.getMessage() + " (" + place + ")");
+        if (copy == null) {
+            return failure;
+        }
+        copy.setStackTrace(failure.getStackTrace());
+        Arrays.stream(failure.getSuppressed()).forEach(copy::addSuppressed);
+        return copy;
+    }
+
+    private static @Nullable Throwable withMessage(Throwable failure, String message) {
+        if (failure instanceof TaskFailed failed) {
+            return failed.certificate()
+                    .map(certificate -> new TaskFailed(message, failed.getCause(), certificate))
+                    .orElseGet(() -> new TaskFailed(message, failed.getCause()));
+        }
+        return failure instanceof PolicyDenied ? new PolicyDenied(message, failure.getCause()) : null;
+    }
+
+    /** An exception that is a constant arrives as the same object each time, and keeps its first frame of this kind. */
+    private static void addFrame(Throwable thrown, String place) {
+        StackTraceElement[] frames = thrown.getStackTrace();
+        if (frames.length == 0 || !FRAME_CLASS.equals(frames[frames.length - 1].getClassName())) {
+            StackTraceElement[] longer = Arrays.copyOf(frames, frames.length + 1);
+            longer[frames.length] = new StackTraceElement(FRAME_CLASS, FRAME_METHOD, place, -1);
+            thrown.setStackTrace(longer);
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package org.gridspace.grid.result;
+
+import java.util.UUID;
+import java.util.function.Function;
+import org.gridspace.client.HeapCalls;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.code.PackedTask;
+import org.gridspace.code.SharedValues;
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.task.heap.HeapFailure;
+import org.gridspace.task.heap.ReferencedSharedObjects;
+import org.gridspace.task.heap.SharedHeap;
+import org.gridspace.vocabulary.heap.HeapId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages the heap of shared objects that a job's tasks share with each other and with the master. Submitting a task
+ * publishes the program's changes, and receiving a result fetches the changes of other processes. A job without shared
+ * objects never creates a heap. Thread-safe.
+ */
+public final class JobSharedHeap {
+    private static final System.Logger LOG = System.getLogger(JobSharedHeap.class.getName());
+
+    private final UUID job;
+    private final long leaseMillis;
+    private final Function<TaskFuture<?>, SharedValues> codecs;
+    private SpaceClient client; // guarded by this, as are the fields below
+    private @Nullable SharedValues values;
+    private @Nullable SharedHeap heap;
+    private boolean closed;
+    private long caughtUpNanos = System.nanoTime();
+
+    /** Serializes a task. */
+    @FunctionalInterface
+    public interface TaskPacker {
+        PackedTask pack(@Nullable SharedValues shared);
+    }
+
+    /**
+     * Creates the manager without opening a heap.
+     *
+     * @param codecs creates the codec for shared values, given the first task that needs it
+     */
+    public JobSharedHeap(UUID job, SpaceClient client, long leaseMillis, Function<TaskFuture<?>, SharedValues> codecs) {
+        this.job = job;
+        this.client = client;
+        this.leaseMillis = leaseMillis;
+        this.codecs = codecs;
+    }
+
+    private synchronized SharedHeap heap(TaskFuture<?> task) {
+        SharedHeap its = heap;
+        if (its == null) {
+            SharedValues made = codecs.apply(task);
+            its = SharedHeap.open(HeapId.of(job), HeapCalls.of(client, made), client.identity(), leaseMillis);
+            values = made;
+            heap = its;
+        }
+        return its;
+    }
+
+    private synchronized @Nullable SharedValues values() {
+        return values;
+    }
+
+    private synchronized @Nullable SharedHeap heapIfOpen() {
+        return closed ? null : heap;
+    }
+
+    /** Returns whether the job has shared objects in its space. */
+    public boolean isInUse() {
+        SharedHeap its = heapIfOpen();
+        return its != null && its.isInUse();
+    }
+
+    /** Switches to another space. Requires that the heap is not {@linkplain #isInUse in use}. */
+    public synchronized void moveTo(SpaceClient successor) {
+        client = successor;
+        if (heap != null) {
+            heap.forget();
+            heap = null;
+        }
+    }
+
+    /**
+     * Serializes a task. When this method returns, the space has the shared objects that the task references.
+     *
+     * @param mentions collects the referenced shared objects; null if this process has none
+     */
+    public PackedTask pack(TaskFuture<?> task, @Nullable ReferencedSharedObjects mentions, TaskPacker packing) {
+        if (mentions == null) {
+            return packing.pack(null);
+        }
+        SharedHeap its = heap(task);
+        SharedValues shared = values();
+        return mentions.writing(() -> its.send(() -> packing.pack(shared)));
+    }
+
+    /** Ensures that the job's heap exists in the space, since tasks cannot create it. */
+    public void ensureCreated(TaskFuture<?> task) {
+        SharedHeap its = heap(task);
+        if (!its.isInUse()) {
+            its.acquire();
+        }
+    }
+
+    /**
+     * Fetches the changes to shared objects before a result is delivered, unless they were fetched after the result
+     * arrived.
+     *
+     * @return false if the space no longer has the heap
+     * @throws HeapFailure if the space is unreachable
+     */
+    public boolean catchUp(long arrivedNanos) {
+        SharedHeap its = heapIfOpen();
+        if (its == null || !its.isInUse()) {
+            return true;
+        } else if (its.isOver()) {
+            return false;
+        }
+        synchronized (this) {
+            if (caughtUpNanos - arrivedNanos > 0) {
+                return true;
+            }
+        }
+        long now = System.nanoTime();
+        try {
+            its.acquire();
+        } catch (HeapFailure e) {
+            if (e.reason() == HeapFailure.Reason.UNREACHABLE) {
+                throw e;
+            } else if (its.isOver()) {
+                return false;
+            }
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Cannot fetch the changes that a task made to shared objects;"
+                            + " its result is delivered without them: {0}",
+                    e.getMessage());
+        }
+        synchronized (this) {
+            caughtUpNanos = now;
+        }
+        return true;
+    }
+
+    /**
+     * Closes the heap when the job has finished. The program's shared objects become local objects with their final
+     * state.
+     */
+    public void close() {
+        SharedHeap its;
+        synchronized (this) {
+            its = heapIfOpen();
+            closed = true;
+        }
+        if (its != null) {
+            try {
+                its.finish();
+            } catch (HeapFailure e) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Cannot fetch the final state of the job''s shared objects: {0}",
+                        e.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package org.gridspace.grid.space;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.MemberQuery;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.job.JobNeeds;
+import org.gridspace.job.SandboxDemand;
+import org.gridspace.vocabulary.Timeout;
+
+/**
+ * Logs a warning when no worker of the grid meets the requirements of a job's tasks. A separate thread polls the
+ * workers for 30 seconds after such a task is submitted, because a worker may still be starting, or may discover only
+ * with its first task that one of its Java versions is unusable. Thread-safe.
+ */
+public final class WorkerAvailabilityMonitor {
+    private static final System.Logger LOG = System.getLogger(WorkerAvailabilityMonitor.class.getName());
+
+    private static final int MAX_SLOTS_PER_WORKER = 512;
+    private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long FAST_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long SLOW_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PAUSE_NANOS_PER_WORKER = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final long workerWaitNanos = Timeout.WORKER_WAIT.nanos();
+    private final WorkerDirectory directory;
+    private final String owner;
+    private final boolean areWorkersLocal;
+    private final Set<Requirement> watched = ConcurrentHashMap.newKeySet();
+
+    private List<MemberInfo> recent = List.of(); // guarded by this, as are the next two fields
+    private boolean isRecentComplete;
+    private long recentAtNanos = System.nanoTime() - RECENT_NANOS;
+
+    /** A requirement that tasks place on workers. */
+    public interface Requirement {
+        /** Returns the warning to log if none of the given workers can take the job's tasks, otherwise empty. */
+        Optional<String> warningIfUnmet(String job, List<MemberInfo> workers);
+    }
+
+    /**
+     * Creates an idle monitor.
+     *
+     * @param owner the owner of the tasks, as named in their entries
+     * @param areWorkersLocal whether this program starts the workers. If it has none, they are then still starting,
+     *     because a failure to start them fails the tasks
+     */
+    public WorkerAvailabilityMonitor(WorkerDirectory directory, String owner, boolean areWorkersLocal) {
+        this.areWorkersLocal = areWorkersLocal;
+        this.directory = directory;
+        this.owner = owner;
+    }
+
+    /** Starts checking for a worker with the given Java feature version and at least the given sandbox level. */
+    public void needed(String job, int java, SandboxDemand sandbox) {
+        needed(job, new JavaVersionRequirement(java, sandbox, owner));
+    }
+
+    /** Returns whether the grid has a suitable worker. A negative answer is at most two seconds old. */
+    public synchronized boolean hasWorker(Predicate<MemberInfo> isSuitable) {
+        long ageNanos = System.nanoTime() - recentAtNanos;
+        boolean isKnown = recent.stream().anyMatch(isSuitable)
+                ? ageNanos < Math.max(RECENT_NANOS, pauseNanos(recent))
+                : ageNanos < RECENT_NANOS && isRecentComplete;
+        if (!isKnown) {
+            recent = directory.sufficient(workers -> workers.stream().anyMatch(isSuitable));
+            recentAtNanos = System.nanoTime();
+            isRecentComplete = recent.size() != WorkerDirectory.SAMPLE.limit()
+                    || recent.stream().noneMatch(isSuitable);
+        }
+        return recent.stream().anyMatch(isSuitable);
+    }
+
+    /** Returns the pause after fetching the given workers, which keeps the traffic level however many there are. */
+    private static long pauseNanos(List<MemberInfo> workers) {
+        return workers.isEmpty()
+                ? FAST_POLL_NANOS
+                : Math.min(WATCH_NANOS, Math.max(SLOW_POLL_NANOS, workers.size() * PAUSE_NANOS_PER_WORKER));
+    }
+
+    /** Returns the known workers that a query selects. */
+    public List<MemberInfo> workers(MemberQuery query) {
+        return directory.workers(query);
+    }
+
+    /** Returns the number of slots of all workers. May block. */
+    public long slots() {
+        return workers(MemberQuery.WORKERS).stream()
+                .mapToLong(worker -> Math.min(MAX_SLOTS_PER_WORKER, JobNeeds.number(worker.attributes(), "slots")))
+                .sum();
+    }
+
+    /** Starts checking for a worker that meets the requirement. */
+    public void needed(String job, Requirement needed) {
+        if (watched.add(needed)) {
+            DaemonThreads.start("gridspace-lookout", () -> monitor(job, needed));
+        }
+    }
+
+    private void monitor(String job, Requirement needed) {
+        try {
+            directory.poll(polled -> watch(job, needed, polled));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // not expected; the thread exits
+        } finally {
+            watched.remove(needed);
+        }
+    }
+
+    private void watch(String job, Requirement needed, WorkerDirectory polled) {
+        long start = System.nanoTime();
+        Optional<String> lastWarning = Optional.empty();
+        boolean met = false;
+        for (long age = 0; age < Math.max(WATCH_NANOS, 2 * workerWaitNanos); age = System.nanoTime() - start) {
+            List<MemberInfo> workers =
+                    polled.sufficient(some -> needed.warningIfUnmet(job, some).isEmpty());
+            // A stopped grid is empty too.
+            boolean isConclusive = !workers.isEmpty() || !areWorkersLocal && age > workerWaitNanos && !met;
+            Optional<String> now = isConclusive ? needed.warningIfUnmet(job, workers) : lastWarning;
+            if (!now.equals(lastWarning)) {
+                now.ifPresent(
+                        what -> LOG.log(System.Logger.Level.WARNING, DeathCertificate.cleaned(what, what.length())));
+            }
+            met |= isConclusive && now.isEmpty();
+            lastWarning = now;
+            LockSupport.parkNanos(this, pauseNanos(workers));
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package org.gridspace.grid.state;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.job.JobDetails;
+import org.gridspace.job.JobDetails.FailureCause;
+import org.gridspace.job.JobDetails.MachineCount;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.TimingReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Groups a job's failures by the exception's class and the place where it was thrown. Messages do not count, because
+ * they often contain the task's input. All texts are untrusted, and memory is bounded. Thread-safe.
+ */
+public final class FailureCauses {
+    private static final String FRAME = "\n\tat ";
+    private static final String CAUSE = "\nCaused by: ";
+
+    private final Map<String, Group> groups = new LinkedHashMap<>(); // guarded by this, as are all below
+    private long total;
+    private long others;
+
+    private static final class Group {
+        private final FailureCause first;
+        private final Map<String, Long> machines = new LinkedHashMap<>();
+        private long count;
+
+        Group(FailureCause first) {
+            this.first = first;
+        }
+
+        void add(@Nullable String machine) {
+            count++;
+            String name = machine == null ? null : DeathCertificate.cleaned(machine, TimingReport.MAX_NAME);
+            if (name != null && (machines.size() < JobDetails.MAX_MACHINES || machines.containsKey(name))) {
+                machines.merge(name, 1L, Long::sum);
+            }
+        }
+
+        FailureCause toCause() {
+            List<MachineCount> counts = machines.entrySet().stream()
+                    .map(each -> new MachineCount(each.getKey(), each.getValue()))
+                    .toList();
+            return new FailureCause(
+                    first.className(), first.message(), first.stackTrace(), first.isCut(), first.task(), count, counts);
+        }
+    }
+
+    /** Records an attempt whose result has led to the given failure. */
+    public void addAttempt(int task, ResultEntry result, Throwable failure) {
+        String trace = Objects.requireNonNullElse(result.stackTrace, "");
+        if (ResultEntry.Kind.THREW.toString().equals(result.kind)) {
+            String className = Objects.requireNonNullElse(result.className, "unknown");
+            add(task, className, placeIn(trace), result.message, trace, machineOf(result));
+        } else {
+            String place = result.kind + " " + result.limit;
+            add(task, failure.getClass().getName(), place, messageOf(failure), trace, machineOf(result));
+        }
+    }
+
+    /**
+     * Records the failed elements of a {@code map} call that one task has returned. The machine counts once for each
+     * cause, because the elements of a batch could not have run on different machines.
+     */
+    public void addElements(int task, ResultEntry result, List<Throwable> failures) {
+        Set<String> keys = new HashSet<>();
+        for (Throwable failure : failures) {
+            String className = failure.getClass().getName();
+            String place = placeOf(failure);
+            String key = keyOf(className, place);
+            String trace = isNew(key) ? traceOf(failure) : "";
+            add(task, className, place, messageOf(failure), trace, keys.add(key) ? machineOf(result) : null);
+        }
+    }
+
+    /** Records a task that has failed without a result. */
+    void addTask(int task, Throwable failure) {
+        add(task, failure.getClass().getName(), "", messageOf(failure), "", null);
+    }
+
+    private synchronized boolean isNew(String key) {
+        return groups.size() < JobDetails.MAX_CAUSES && !groups.containsKey(key);
+    }
+
+    private synchronized void add(
+            int task,
+            String className,
+            String place,
+            @Nullable String message,
+            String trace,
+            @Nullable String machine) {
+        total++;
+        String key = keyOf(className, place);
+        if (isNew(key)) {
+            String text = Objects.requireNonNullElse(message, "");
+            boolean isCut = text.length() > JobDetails.MAX_LINE || trace.length() > JobDetails.MAX_TRACE;
+            var first = new FailureCause(line(className), line(text), shortened(trace), isCut, task, 0, List.of());
+            groups.put(key, new Group(first));
+        }
+        Group group = groups.get(key);
+        if (group == null) {
+            others++;
+        } else {
+            group.add(machine);
+        }
+    }
+
+    private static @Nullable String machineOf(ResultEntry result) {
+        return result instanceof TaskResultEntry own ? own.machine : null;
+    }
+
+    private static String keyOf(String className, String place) {
+        return line(className) + "\n" + line(place);
+    }
+
+    private static String line(String text) {
+        return DeathCertificate.cleaned(text.replace('\n', ' '), JobDetails.MAX_LINE);
+    }
+
+    /** Returns the first frame of a stack trace, without the names of its class loader and module. */
+    private static String placeIn(String trace) {
+        int start = trace.indexOf(FRAME);
+        String frame = start < 0
+                ? ""
+                : trace.substring(start + FRAME.length()).lines().findFirst().orElse("");
+        return frame.substring(frame.lastIndexOf('/') + 1);
+    }
+
+    /** Keeps the beginning of a long stack trace, and the beginning of its innermost cause. */
+    private static String shortened(String whole) {
+        String trace = whole.replace("\r\n", "\n");
+        int half = JobDetails.MAX_TRACE / 2;
+        int cause = trace.lastIndexOf(CAUSE);
+        if (trace.length() > JobDetails.MAX_TRACE && cause > half) {
+            trace = trace.substring(0, half) + "\n\t..." + trace.substring(cause);
+        }
+        return DeathCertificate.cleanedLines(trace, JobDetails.MAX_TRACE);
+    }
+
+    private static String placeOf(Throwable failure) {
+        return guarded(() -> {
+            StackTraceElement[] frames = failure.getStackTrace();
+            return frames.length == 0 ? "" : placeIn(FRAME + frames[0]);
+        });
+    }
+
+    private static String messageOf(Throwable failure) {
+        return guarded(() -> Objects.requireNonNullElse(failure.getMessage(), ""));
+    }
+
+    private static String traceOf(Throwable failure) {
+        return guarded(() -> {
+            var text = new StringWriter();
+            failure.printStackTrace(new PrintWriter(text));
+            return text.toString();
+        });
+    }
+
+    /** A task's exception may override its methods, or be malformed. */
+    private static String guarded(Supplier<String> text) {
+        try {
+            return text.get();
+        } catch (RuntimeException | StackOverflowError e) {
+            return "";
+        }
+    }
+
+    /** Returns the class and message of a task's exception, which may fail to build its message. */
+    public static String describe(Throwable failure) {
+        String text = guarded(() -> String.valueOf(failure.toString()));
+        return text.isEmpty() ? failure.getClass().getName() : text;
+    }
+
+    synchronized List<FailureCause> causes() {
+        return groups.values().stream().map(Group::toCause).toList();
+    }
+
+    /** Returns the number of failures that belong to none of the {@link #causes}. */
+    synchronized long others() {
+        return others;
+    }
+
+    /** Returns the number of all failures. */
+    public synchronized long total() {
+        return total;
+    }
+}

@@ -1,0 +1,77 @@
+package org.gridspace.grid.state;
+
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.gridspace.client.SpaceClockEstimate;
+import org.gridspace.job.JobDetails;
+
+/** Collects the figures of a job's {@link JobDetails}, without reading a clock for each task. Thread-safe. */
+public final class JobStatistics {
+    private final FailureCauses failures = new FailureCauses();
+    private final LongAdder taskBytes = new LongAdder();
+    private final LongAdder resultBytes = new LongAdder();
+    private volatile long startNanos = System.nanoTime();
+    private int total; // guarded by this, as are all below
+    private int ofMap;
+    private int whenIdle;
+    private int afterWait;
+    private int peakUnfinished;
+    private boolean hasWaited;
+
+    /** Records that the job's first task is about to be sent. */
+    public void start() {
+        startNanos = System.nanoTime();
+    }
+
+    /** Returns the time since {@link #start}. */
+    public long ageMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    /** @param unfinished the number of unfinished tasks, without the new one */
+    synchronized void onSubmitted(int unfinished, boolean isOfMap) {
+        total++;
+        ofMap += isOfMap ? 1 : 0;
+        whenIdle += unfinished == 0 ? 1 : 0;
+        afterWait += hasWaited ? 1 : 0;
+        hasWaited = false;
+        peakUnfinished = Math.max(peakUnfinished, unfinished + 1);
+    }
+
+    /** Records that a task has finished for which a thread of the program has blocked. */
+    synchronized void onWaitEnded() {
+        hasWaited = true;
+    }
+
+    public void addTaskBytes(long bytes) {
+        taskBytes.add(bytes);
+    }
+
+    public void addResultBytes(long bytes) {
+        resultBytes.add(bytes);
+    }
+
+    public FailureCauses failures() {
+        return failures;
+    }
+
+    private synchronized JobDetails.Submissions submissions() {
+        return new JobDetails.Submissions(total, ofMap, whenIdle, afterWait, peakUnfinished);
+    }
+
+    /** Returns the current figures. */
+    public JobDetails details(UUID job, int unfinished, boolean isFinal, SpaceClockEstimate clock) {
+        return new JobDetails(
+                job,
+                clock.toMicros(startNanos) / 1_000,
+                clock.toMicros(System.nanoTime()) / 1_000,
+                isFinal,
+                unfinished,
+                submissions(),
+                taskBytes.sum(),
+                resultBytes.sum(),
+                failures.causes(),
+                failures.others());
+    }
+}

@@ -1,0 +1,100 @@
+package org.gridspace.grid.state;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.grid.space.WorkerAvailabilityMonitor;
+import org.gridspace.job.JobNeeds;
+import org.gridspace.job.OfferedJava;
+import org.gridspace.job.Owner;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.SandboxDemand;
+import org.gridspace.job.Scheduling;
+import org.gridspace.job.TaskQueues;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sandbox level, labels, memory, slots and quorum that a job requires of workers. Immutable.
+ *
+ * @param java the Java feature version for which the tasks are compiled
+ * @param needs the additional requirements, or null unless the master assigns tasks to specific workers
+ * @param sandbox the weakest acceptable sandbox level
+ * @param owner the owner of the tasks, as named in their entries
+ * @param trusted the only workers that may run the tasks, or null if any may
+ */
+public record WorkerRequirement(
+        int java,
+        @Nullable JobNeeds needs,
+        SandboxDemand sandbox,
+        String owner,
+        @Nullable TrustedWorkers trusted) implements WorkerAvailabilityMonitor.Requirement {
+
+    public static WorkerRequirement of(JobSettings options, int java, String owner, TrustedWorkers trusted) {
+        Scheduling scheduling = options.scheduling();
+        return new WorkerRequirement(
+                java,
+                scheduling.isGranted() ? scheduling.needs() : null,
+                options.sandbox(),
+                owner,
+                trusted.isRequired() ? trusted : null);
+    }
+
+    /** Returns whether the worker with the given attributes currently takes tasks of the job. */
+    public boolean isMetNowBy(Map<String, String> worker) {
+        return acceptsTasks(worker)
+                && isCurrent(worker)
+                && !worker.containsKey(JobNeeds.RESTING)
+                && (needs == null || needs.lackOf(forJob(worker)).isEmpty());
+    }
+
+    /** Returns whether a worker runs a release that can take this program's tasks. */
+    static boolean isCurrent(Map<String, String> worker) {
+        return worker.containsKey(TaskQueues.ATTRIBUTE);
+    }
+
+    @Override
+    public Optional<String> warningIfUnmet(String job, List<MemberInfo> workers) {
+        List<Map<String, String>> fit = workers.stream()
+                .map(MemberInfo::attributes)
+                .filter(this::acceptsTasks)
+                .toList();
+        String wait = "tasks of job " + job + " are waiting ";
+        if (fit.isEmpty() && java > QueuedTaskEntry.OLDEST_JAVA) {
+            return Optional.empty(); // the JavaVersionRequirement warns
+        } else if (fit.isEmpty()) {
+            return Optional.of(wait + "for a worker that runs this owner's tasks at the sandbox level " + sandbox
+                    + " or above, but the grid has none");
+        }
+        fit = fit.stream().filter(WorkerRequirement::isCurrent).toList();
+        if (fit.isEmpty()) {
+            return Optional.of(
+                    wait
+                            + "because the workers run an earlier release than this program; upgrade the grid's services first, then the programs");
+        }
+        TrustedWorkers only = trusted;
+        if (only != null) {
+            fit = fit.stream()
+                    .filter(worker -> only.includes(Owner.of(worker.get(Owner.ATTRIBUTE))))
+                    .toList();
+        }
+        if (fit.isEmpty()) {
+            return Optional.of(
+                    wait
+                            + "for a trusted worker, but the grid has none; start a worker of this program's owner, or name another owner with JobOptions.Builder.trust");
+        }
+        return needs == null
+                ? Optional.empty()
+                : needs.unmetBy(fit.stream().map(this::forJob).toList()).map(why -> wait + why);
+    }
+
+    private Map<String, String> forJob(Map<String, String> worker) {
+        return JobNeeds.forJob(worker, owner.equals(worker.get("owner")));
+    }
+
+    private boolean acceptsTasks(Map<String, String> worker) {
+        return OfferedJava.forTask(worker, java)
+                .filter(its -> its.takes(sandbox, owner.equals(worker.get("owner"))))
+                .isPresent();
+    }
+}

@@ -1,0 +1,124 @@
+package org.gridspace.grid.submit;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import net.jini.core.entry.Entry;
+import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.dispatch.DispatchContext;
+import org.gridspace.grid.dispatch.DispatchedTask;
+import org.gridspace.grid.space.SpaceOutage;
+import org.gridspace.grid.space.WorkerAvailabilityMonitor;
+import org.gridspace.grid.state.GridContext;
+import org.gridspace.grid.state.JobContext;
+import org.gridspace.grid.state.JobSettings;
+import org.gridspace.grid.state.TrustedWorkers;
+import org.gridspace.grid.state.WorkerRequirement;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.Owner;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.WorkerOfferEntry;
+import org.gridspace.job.WorkerReportEntry;
+import org.gridspace.keys.MemberCredentials;
+import org.gridspace.task.TaskAttempt;
+
+/**
+ * Gives the task dispatcher information about a job's workers, such as which are available and which are trusted.
+ * Thread-safe.
+ */
+public final class JobDispatchContext implements DispatchContext {
+    private final UUID job;
+    private final GridContext grid;
+    private final TrustedWorkers trusted;
+    private final SpaceOutage outage;
+    private final JobSettings options;
+    private final Consumer<TaskResultEntry> discard;
+
+    public JobDispatchContext(JobContext job, Consumer<TaskResultEntry> discard) {
+        this.job = job.id();
+        this.grid = job.grid();
+        this.trusted = job.trusted();
+        this.outage = job.outage();
+        this.options = job.options();
+        this.discard = discard;
+    }
+
+    @Override
+    public boolean trusts(Owner owner) {
+        return trusted.includes(owner);
+    }
+
+    @Override
+    public boolean isForTrustedWorkersOnly() {
+        return trusted.isRequired();
+    }
+
+    @Override
+    public String trustedQueue() {
+        return Objects.requireNonNull(trusted.key()).trustedQueue();
+    }
+
+    /** Nothing can be verified in an unsecured grid. */
+    @Override
+    public boolean isAttested(Owner owner, QueuedTaskEntry attempt, TaskResultEntry result) {
+        MemberCredentials credentials = grid.client().credentials();
+        return credentials == null
+                || Owner.behind(credentials, result.statement(attempt), result.attestation, owner)
+                        .equals(owner);
+    }
+
+    @Override
+    public Owner ownerOf(WorkerOfferEntry offer) {
+        return Owner.behind(grid.client().credentials(), offer.words(), offer.attestation, Owner.of(offer.whose));
+    }
+
+    @Override
+    public boolean hasWorkerOutside(DispatchedTask task, boolean mustBeTrusted, Set<String> excluded) {
+        if (outage.isOngoing()) {
+            return true; // the tracker is probably unreachable too, and no task may fail because of that
+        }
+        WorkerAvailabilityMonitor monitor = grid.workerMonitor();
+        var requirement = WorkerRequirement.of(options, task.java(), grid.ownerId(), trusted);
+        return monitor != null
+                && monitor.hasWorker(worker -> !excluded.contains(worker.id().toString())
+                        && requirement.isMetNowBy(worker.attributes())
+                        && (!mustBeTrusted
+                                || trusts(Owner.of(worker.attributes().get(Owner.ATTRIBUTE)))));
+    }
+
+    @Override
+    public boolean isTrusted(TaskResultEntry result) {
+        return trusted.haveProduced(result);
+    }
+
+    @Override
+    public boolean isTrusted(WorkerReportEntry report) {
+        JobKey key = trusted.key();
+        return key != null && key.verifies(report);
+    }
+
+    @Override
+    public void discard(TaskResultEntry result) {
+        discard.accept(result);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isRunning(DispatchedTask task) {
+        if (outage.isOngoing()) {
+            return CompletableFuture.failedFuture(new GridUnavailable("the space is unreachable"));
+        }
+        // A lost worker leaves its attempt entry behind, while the task waits in the queue again.
+        return has(TaskAttempt.template(job, task.number()))
+                .thenCompose(hasBegun -> hasBegun
+                        ? has(QueuedTaskEntry.template(job, task.number())).thenApply(isQueued -> !isQueued)
+                        : CompletableFuture.completedFuture(false));
+    }
+
+    private CompletableFuture<Boolean> has(Entry template) {
+        return grid.client().read(template, 0).future().thenApply(Optional::isPresent);
+    }
+}

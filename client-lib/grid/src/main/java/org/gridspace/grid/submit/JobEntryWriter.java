@@ -1,0 +1,372 @@
+package org.gridspace.grid.submit;
+
+import java.net.ProtocolException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.code.BroadcastRegistry;
+import org.gridspace.code.CodeJar;
+import org.gridspace.code.JobFiles;
+import org.gridspace.code.LargeValueRegistry;
+import org.gridspace.code.PackedTask;
+import org.gridspace.code.SharedValues;
+import org.gridspace.failure.RequestDenied;
+import org.gridspace.graph.DifferenceWarnings;
+import org.gridspace.graph.KryoSerializers;
+import org.gridspace.graph.ObjectGraph;
+import org.gridspace.grid.connection.JobConnection;
+import org.gridspace.grid.space.WorkerAvailabilityMonitor;
+import org.gridspace.grid.state.GridContext;
+import org.gridspace.grid.state.JobContext;
+import org.gridspace.grid.state.JobLifecycle;
+import org.gridspace.grid.state.JobSettings;
+import org.gridspace.grid.state.JobWarnings;
+import org.gridspace.grid.state.SubmittedTask;
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.state.TrustedWorkers;
+import org.gridspace.grid.state.WorkerPlacement;
+import org.gridspace.grid.state.WorkerRequirement;
+import org.gridspace.grid.upload.CapturedValueStore;
+import org.gridspace.grid.upload.ClassPathUploader;
+import org.gridspace.grid.upload.FullDiskWait;
+import org.gridspace.grid.upload.JobInputStore;
+import org.gridspace.grid.upload.PrivateFolders;
+import org.gridspace.grid.upload.UploadedJars;
+import org.gridspace.grid.upload.Uploads;
+import org.gridspace.job.CodeEntry;
+import org.gridspace.job.ControlEntry;
+import org.gridspace.job.InputEntry;
+import org.gridspace.job.InputList;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.JobSpecEntry;
+import org.gridspace.job.Owner;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.SandboxDemand;
+import org.gridspace.job.Scheduling;
+import org.gridspace.vocabulary.ChunkHash;
+import org.gridspace.vocabulary.Timeout;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the entry and the code of a job to the space, and creates the entries of its tasks. Thread-safe.
+ *
+ * <p>The job entry and the code must arrive before the first task that needs them. They are therefore sent while
+ * holding a lock, and the connection preserves the order.
+ */
+public final class JobEntryWriter {
+
+    private final UUID job;
+    private final String name;
+    private final JobSettings options;
+    private final GridContext session;
+    private final JobLifecycle lifecycle;
+    private final Supplier<JobConnection> connection;
+    private final TrustedWorkers trusted;
+    private final UploadedJars uploadedJars; // modified under sendLock
+    private final JobInputStore inputs;
+    private final LargeValueRegistry large;
+    private final CapturedValueStore factories;
+    private final BroadcastRegistry broadcasts = new BroadcastRegistry();
+    private final ClassPathPublisher program;
+    private final JobWarnings warnings;
+    private final ObjectGraph.@Nullable Replacer serializers;
+    private final Object sendLock = new Object();
+
+    private volatile @Nullable String inputListHash;
+    private @Nullable JobSpecEntry spec; // guarded by sendLock, as are the next fields; null before the first task
+    private boolean hasWarnedOfProxy;
+    private List<CodeEntry> inputList = List.of();
+    private @Nullable List<InputEntry> storedInputs;
+
+    public JobEntryWriter(JobContext context, UploadedJars uploadedJars, Supplier<JobConnection> connection) {
+        this.job = context.id();
+        this.name = context.name();
+        this.options = context.options();
+        this.session = context.grid();
+        this.trusted = context.trusted();
+        this.lifecycle = context.lifecycle();
+        this.connection = connection;
+        this.uploadedJars = uploadedJars;
+        this.inputs = new JobInputStore(
+                job,
+                connection.get().client(),
+                session.timer(),
+                session.space().isIndependent() ? context.outage()::report : null,
+                new FullDiskWait(
+                        () -> context.taskCounts().submitted() > 1
+                                && !context.outage().isClosed(),
+                        context::print,
+                        Timeout.SPACE_OUTAGE.nanos()));
+        inputs.files().setWorkersTrusted(trusted.needsProof());
+        this.large = new LargeValueRegistry(inputs::storeCaptured);
+        this.factories = captured(null);
+        var uploader = new ClassPathUploader(inputs, session.classPathCache(), PrivateFolders.ofUser());
+        this.program =
+                new ClassPathPublisher(uploader, options, session.placement() == WorkerPlacement.LOCAL, trusted.key());
+        this.warnings = new JobWarnings(options.failOnWarnings());
+        this.serializers = options.kryoSerializers().isEmpty() ? null : KryoSerializers.of(options.kryoSerializers());
+    }
+
+    /**
+     * Sends the job entry, inputs and code that must be in the space before the given task.
+     *
+     * @param onBegun called with the total size of the inputs in bytes if this call has sent the job entry
+     */
+    public void prepare(PackedTask task, LongConsumer onBegun) {
+        synchronized (sendLock) {
+            if (spec == null) {
+                List<InputEntry> stored = storeInputs();
+                watchWorkers(task);
+                createInputList(stored);
+                spec = jobEntry(task, stored);
+                writeJobEntries(spec);
+                onBegun.accept(stored.stream()
+                        .mapToLong(input -> input.length == null ? 0 : input.length)
+                        .sum());
+            }
+            writeCode(task.code());
+            uploadedJars.register(task.code());
+            uploadedJars.classNames().addAll(task.libraryClasses());
+            if (!hasWarnedOfProxy
+                    && !trusted.areInProcess()
+                    && task.libraryClasses().contains(RemoteSpace.class.getName())) {
+                hasWarnedOfProxy = true;
+                DifferenceWarnings.log(
+                        "A task holds a JavaSpace, such as that of grid.space(), which a sandbox usually cannot reach. In the task, use JobSpace.current() instead");
+            }
+        }
+    }
+
+    private List<InputEntry> storeInputs() {
+        synchronized (sendLock) {
+            if (storedInputs == null) {
+                storedInputs = warnings.whileSending(
+                        () -> inputs.store(options.inputs(), PrivateFolders.ofUser(), trusted.needsProof()));
+            }
+            return storedInputs;
+        }
+    }
+
+    /** Reads the job's inputs, as its first submission would. */
+    public void fixInputs() {
+        Uploads.run(this::storeInputs);
+    }
+
+    /** Reads the class path of a task, as its submission would. */
+    public void fixCode(TaskFuture<?> future) {
+        Uploads.run(() -> whileSending(() -> resources(future)));
+    }
+
+    /** Runs an operation that serializes the program's values with the job's serializers, and drops its warnings. */
+    @SuppressWarnings("try") // The route only has to be open.
+    public <T> T quietly(Supplier<T> operation) {
+        ObjectGraph.Replacer outer = ObjectGraph.replaceOnThread(serializers);
+        try (var route = DifferenceWarnings.sendTo(warning -> {})) {
+            return operation.get();
+        } finally {
+            ObjectGraph.replaceOnThread(outer);
+        }
+    }
+
+    public UploadedJars uploadedJars() {
+        return uploadedJars;
+    }
+
+    /** Returns the store of the job's per-process factories. */
+    public CapturedValueStore factories() {
+        return factories;
+    }
+
+    /**
+     * Sends the job's entries and the code of its unfinished tasks, as far as the space lacks them after an outage.
+     *
+     * @return false if the job has had no task yet
+     */
+    public boolean rewrite() {
+        synchronized (sendLock) {
+            if (spec == null) {
+                return false;
+            }
+            writeJobEntries(spec);
+            for (SubmittedTask task : lifecycle.unfinished()) {
+                CodeJar code = task.code();
+                if (code != null && uploadedJars.isRegistered(code)) {
+                    writeCode(code);
+                }
+            }
+            return true;
+        }
+    }
+
+    private void writeJobEntries(JobSpecEntry entry) {
+        JobConnection to = connection.get();
+        to.write("job", () -> List.of(entry));
+        to.write("inputs", () -> inputList);
+        if (options.sendsOutput()) {
+            to.write("output", () -> List.of(ControlEntry.sendOutput(job)));
+        }
+    }
+
+    private void writeCode(CodeJar jar) {
+        connection.get().write(jar.sha256(), () -> CodeEntry.split(job, jar.sha256(), jar.bytes()));
+    }
+
+    /** Returns the store for the data that the job keeps on the disks of the space's hosts. */
+    public JobInputStore inputs() {
+        return inputs;
+    }
+
+    /**
+     * Serializes a task.
+     *
+     * @throws IllegalArgumentException if the task cannot be serialized
+     */
+    public PackedTask pack(
+            Object task, TaskFuture<?> future, CapturedValueStore captured, ToLongFunction<Object> streams) {
+        return whileSending(() -> session.packer().pack(task, future.program(), resources(future), captured, streams));
+    }
+
+    /**
+     * Returns the job's resources and the list of the program's class path.
+     *
+     * @throws RequestDenied if the space's hosts are too old to store a class path
+     */
+    private JobFiles resources(TaskFuture<?> future) {
+        try {
+            return session.placement() == WorkerPlacement.IN_PROCESS
+                    ? properties -> options.resources()
+                    : program.publish(future.loader(), future.program());
+        } catch (RequestDenied e) {
+            if (e.getCause() instanceof ProtocolException) {
+                throw new RequestDenied(
+                        "cannot start the job " + name + ": the hosts of the space run a release that cannot store a"
+                                + " program's class path. Upgrade the grid's services first, then the programs",
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    /** Creates a store for the large values that one task has captured. */
+    public CapturedValueStore captured(@Nullable SharedValues shared) {
+        return new CapturedValueStore(inputs, large, shared);
+    }
+
+    /** Stores a broadcast value for as long as tasks can use it. */
+    public <T extends @Nullable Object> Supplier<T> broadcast(T value, Class<?> caller) {
+        broadcasts.collectIfDue();
+        CapturedValueStore stored = captured(null);
+        try {
+            Supplier<T> supplier = whileSending(() -> session.packer().broadcast(value, caller, stored));
+            broadcasts.add(supplier, stored.blobs(), stored::release);
+            return supplier;
+        } catch (RuntimeException e) {
+            stored.release();
+            throw e;
+        }
+    }
+
+    public BroadcastRegistry broadcasts() {
+        return broadcasts;
+    }
+
+    /** Stores the factory of a per-process value until the job has finished. */
+    public <T extends @Nullable Object> Supplier<T> perProcess(Callable<? extends T> factory) {
+        return whileSending(() -> session.packer().<T>perProcess(factory, factories));
+    }
+
+    public JobWarnings warnings() {
+        return warnings;
+    }
+
+    /** Stops renewing the finished job's stored data. The future completes when its values have been deleted. */
+    public CompletableFuture<?> close() {
+        broadcasts.close();
+        factories.release();
+        large.close();
+        inputs.close();
+        return inputs.blobs().deletions();
+    }
+
+    private JobSpecEntry jobEntry(PackedTask first, List<InputEntry> stored) {
+        var entry = new JobSpecEntry();
+        entry.job = job;
+        entry.name = name;
+        entry.owner = session.ownerId();
+        entry.user = trusted.owner().name();
+        entry.sandbox = options.sandbox().toString();
+        entry.leaseMillis = options.lease().toMillis();
+        JobKey key = trusted.key();
+        entry.keyId = key == null ? null : key.id();
+        entry.trustedOwners = String.join(",", options.trust().owners());
+        entry.trustedWorkersOnly = trusted.isRequired() ? true : null;
+        Scheduling scheduling = options.scheduling();
+        entry.priority = scheduling.priority();
+        if (scheduling.isGranted()) {
+            entry.requestOffers(scheduling.needs());
+            entry.code = first.code().sha256();
+            entry.inputs = stored.stream()
+                    .map(input -> JobSpecEntry.fingerprint(String.valueOf(input.root)))
+                    .collect(Collectors.joining(","));
+        }
+        if (session.placement() == WorkerPlacement.STANDING) { // the program's own workers recognize the key
+            entry.attestation = Owner.attest(session.client().credentials(), entry.statement());
+        }
+        return entry;
+    }
+
+    private void createInputList(List<InputEntry> stored) {
+        if (!stored.isEmpty()) {
+            byte[] list = InputList.encode(stored);
+            String hash = ChunkHash.of(list).toString();
+            inputList = CodeEntry.split(job, hash, list);
+            inputListHash = hash;
+        }
+    }
+
+    /** Starts watching for a suitable worker, unless any worker will do. */
+    private void watchWorkers(PackedTask first) {
+        WorkerAvailabilityMonitor monitor = session.workerMonitor();
+        boolean needsLevel = options.sandbox() != SandboxDemand.PROCESS && first.java() <= QueuedTaskEntry.OLDEST_JAVA;
+        if (monitor != null && (options.scheduling().isGranted() || needsLevel || trusted.isRequired())) {
+            monitor.needed(name, WorkerRequirement.of(options, first.java(), session.ownerId(), trusted));
+        }
+    }
+
+    /**
+     * Creates the entry of a {@linkplain #prepare prepared} task, without the fields that differ between attempts. A
+     * warning is logged if no worker has the Java version that it requires.
+     */
+    public QueuedTaskEntry entry(PackedTask packed) {
+        QueuedTaskEntry entry = QueuedTaskEntry.template(job);
+        entry.owner = session.ownerId();
+        entry.demand(options.sandbox());
+        entry.code = packed.code().sha256();
+        entry.inputs = inputListHash;
+        entry.task = packed.bytes();
+        entry.java = QueuedTaskEntry.OLDEST_JAVA;
+        WorkerAvailabilityMonitor monitor = session.workerMonitor();
+        int java = Math.max(packed.java(), uploadedJars.requiredJavaVersion(packed.code()));
+        if (monitor != null && java > QueuedTaskEntry.OLDEST_JAVA) { // this process can run all of its own classes
+            entry.java = java;
+            monitor.needed(name, java, options.sandbox());
+        }
+        return entry;
+    }
+
+    /** Runs an operation that serializes the program's values, with the job's serializers and its rule for warnings. */
+    private <T> T whileSending(JobWarnings.Operation<T, RuntimeException> operation) {
+        ObjectGraph.Replacer outer = ObjectGraph.replaceOnThread(serializers);
+        try {
+            return warnings.whileSending(operation);
+        } finally {
+            ObjectGraph.replaceOnThread(outer);
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package org.gridspace.worker.input;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.piece.BlobReference;
+import org.gridspace.job.InputEntry;
+import org.gridspace.vocabulary.ChunkHash;
+import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.Reply;
+
+/**
+ * Provides a job's inputs to one running task from the {@link InputCache}, and keeps them until the task ends.
+ * Thread-safe.
+ */
+public final class CachedInputProvider implements InputProvider {
+    private final InputDownloads downloads;
+    private final UnaryOperator<Path> seenByChild;
+    private final SpaceClient client;
+    private final UUID job;
+    private final Lookup lookup;
+    private final List<InputCache.Loan> borrowed = new ArrayList<>(); // guarded by this
+    private final Map<Path, BooleanSupplier> fileChecks = new HashMap<>(); // guarded by this
+    private boolean over; // guarded by this
+    private volatile Consumer<WorkerFault> onFault = fault -> {};
+
+    /** @param seenByChild maps a path in the cache to the path that the task sees */
+    public CachedInputProvider(
+            InputDownloads downloads, UnaryOperator<Path> seenByChild, SpaceClient client, UUID job, Lookup lookup) {
+        this.downloads = downloads;
+        this.seenByChild = seenByChild;
+        this.client = client;
+        this.job = job;
+        this.lookup = lookup;
+    }
+
+    @Override
+    public CompletableFuture<Reply> open(PieceRequest.OpenInput request) {
+        return found(request.input())
+                .<Reply>thenApply(path -> new Reply.InputIs(
+                        request.sequence(), seenByChild.apply(path).toString()))
+                .exceptionally(failure -> refusal(request, onFailure(request.input(), failure)));
+    }
+
+    @Override
+    public InputProvider reportingTo(Consumer<WorkerFault> listener) {
+        onFault = listener;
+        return this;
+    }
+
+    /**
+     * Reports a fault of this worker, and returns the failure for the task. A task can invent a reference to data that
+     * is too large for any worker, so the worker takes the blame only if the data exists.
+     */
+    private Throwable onFailure(String input, Throwable failure) {
+        WorkerFault fault = WorkerFault.in(failure);
+        if (fault == null || isOver()) {
+            return failure;
+        }
+        try {
+            InputCache.InputKey captured = InputCache.InputKey.parse(input);
+            if (captured != null) {
+                new BlobDownload(client.pieces()).read(captured.content(), InputStream::read);
+            }
+        } catch (IOException | RuntimeException e) {
+            if (WorkerFault.in(e) == null) {
+                return e;
+            }
+        }
+        if (!isOver()) {
+            onFault.accept(fault);
+        }
+        return failure;
+    }
+
+    private synchronized boolean isOver() {
+        return over;
+    }
+
+    @Override
+    public synchronized boolean areIntact() {
+        return fileChecks.values().stream().allMatch(BooleanSupplier::getAsBoolean);
+    }
+
+    private CompletableFuture<Path> found(String input) {
+        try {
+            return find(input);
+        } catch (RuntimeException e) { // for example, a local disk error
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Captured objects and files are named by a reference to their content. Any task that knows the reference may read them. */
+    private CompletableFuture<Path> find(String input) {
+        InputCache.InputKey captured = InputCache.InputKey.parse(input);
+        if (captured == null) {
+            return lookup.find(input).thenCompose(found -> borrow(wanted(input, found)));
+        }
+        CompletableFuture<Path> path = borrow(captured);
+        downloads.deleteWithBlob(captured, job, client);
+        return path;
+    }
+
+    private static Reply refusal(PieceRequest.OpenInput request, Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return new Reply.Refused(
+                request.sequence(),
+                Refusal.BAD_REQUEST,
+                "input \"" + request.input() + "\": "
+                        + (cause.getMessage() == null ? cause.toString() : cause.getMessage()));
+    }
+
+    private synchronized CompletableFuture<Path> borrow(InputCache.InputKey wanted) {
+        if (over) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("the task that requested the input has ended"));
+        }
+        InputCache.Loan loan =
+                downloads.borrow(List.of(StoredInput.of(wanted)), job, client).get(0);
+        borrowed.add(loan);
+        return loan.path().thenApply(path -> watch(loan, path));
+    }
+
+    private synchronized Path watch(InputCache.Loan loan, Path path) {
+        fileChecks.computeIfAbsent(path, first -> loan.watchFiles());
+        return path;
+    }
+
+    /** Validates the entry, whose content is untrusted. */
+    private static InputCache.InputKey wanted(String name, Optional<InputEntry> found) {
+        InputEntry entry = found.orElseThrow(() -> new IllegalArgumentException("the job has no input with this name"));
+        Long length = entry.length;
+        if (length == null || entry.root == null) {
+            throw new IllegalArgumentException("the job's record of this input does not say where its data is stored");
+        }
+        BlobReference content = new BlobReference(length, ChunkHash.parse(entry.root));
+        return new InputCache.InputKey(InputEntry.requireName(name), Boolean.TRUE.equals(entry.folder), content);
+    }
+
+    @Override
+    public synchronized void end() {
+        over = true;
+        borrowed.forEach(InputCache.Loan::end);
+        borrowed.clear();
+    }
+}

@@ -1,0 +1,77 @@
+package org.gridspace.worker.job;
+
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.client.PendingMatch;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.job.ControlEntry;
+import org.gridspace.worker.sandbox.TaskRunner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers {@code gridspace stack} for one job. It waits for a request, with one read for all tasks, from the time when
+ * one of them has run for a second. Thread-safe.
+ */
+public final class StackReporter {
+    private static final int REMEMBERED_REQUESTS = 16;
+
+    private final UUID job;
+    private final Set<Running> tasks = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> answered = new LinkedHashSet<>(); // guarded by this, as are the fields below
+    private @Nullable PendingMatch<ControlEntry> watch;
+    private boolean isClosed;
+
+    private record Running(TaskRunner runner, OutputForwarder output) {}
+
+    StackReporter(UUID job) {
+        this.job = job;
+    }
+
+    /** Records that a task is running, and returns the action that records its end. */
+    public Runnable add(TaskRunner runner, OutputForwarder output) {
+        var task = new Running(runner, output);
+        tasks.add(task);
+        return () -> tasks.remove(task);
+    }
+
+    /** Waits for the next request, unless that is being done. A lender may ask only while it has leased a task. */
+    public synchronized void watch(SpaceClient client) {
+        PendingMatch<ControlEntry> known = watch;
+        if (!isClosed && (known == null || known.future().isDone())) {
+            PendingMatch<ControlEntry> next = client.read(ControlEntry.showStacks(job, null), Long.MAX_VALUE);
+            watch = next;
+            next.future().thenAccept(this::answer);
+        }
+    }
+
+    private void answer(Optional<ControlEntry> request) {
+        Integer number = request.map(found -> found.number).orElse(null);
+        if (number != null && isNew(number)) {
+            String start = ControlEntry.STACK_LINE + number + " ";
+            tasks.forEach(task -> task.runner.showStacks(text ->
+                    task.output.remark(start + text.stripTrailing().replace("\n", "\n" + start) + "\n" + start)));
+        }
+    }
+
+    private synchronized boolean isNew(int request) {
+        if (answered.size() > REMEMBERED_REQUESTS) {
+            answered.remove(answered.iterator().next());
+        }
+        return answered.add(request);
+    }
+
+    /** Stops waiting, because the job has ended. */
+    void close() {
+        PendingMatch<ControlEntry> last;
+        synchronized (this) {
+            isClosed = true;
+            last = watch;
+        }
+        if (last != null) {
+            last.withdraw();
+        }
+    }
+}

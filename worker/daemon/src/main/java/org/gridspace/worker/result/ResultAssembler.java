@@ -1,0 +1,224 @@
+package org.gridspace.worker.result;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.gridspace.child.protocol.SandboxProcessSettings;
+import org.gridspace.client.piece.BlobOutputStream;
+import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.piece.Pieces;
+import org.gridspace.job.JobKey;
+import org.gridspace.job.LocalResult;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.ResultEntry.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects one task's result as it arrives from the sandbox process. A large result for a master on this machine is
+ * written to a file. Any other result is stored in the entry if it fits, and otherwise on the disks of the space's
+ * hosts. Confined to the slot's thread.
+ */
+public final class ResultAssembler {
+    private static final Logger LOG = System.getLogger(ResultAssembler.class.getName());
+
+    private final Pieces pieces;
+    private final Executor threads;
+    private final boolean isSubtaskResult;
+    private final ByteArrayOutputStream inlineBuffer = new ByteArrayOutputStream(0);
+    private final Supplier<@Nullable ResultFile> files;
+    private final FileUploader uploader;
+    private @Nullable ResultFile file;
+    private @Nullable BlobOutputStream blobOutput;
+    private @Nullable IOException problem;
+    private long length;
+    private long firstPartNanos;
+    private boolean hasParts;
+    private boolean finished;
+
+    /**
+     * Creates an empty collector.
+     *
+     * @param threads an executor for blocking work
+     * @param isSubtaskResult whether this is a subtask's result, which must fit into an entry because another task receives
+     *     it
+     * @param key the job's key, or null if the master will not trust the result
+     */
+    public ResultAssembler(Pieces pieces, Executor threads, boolean isSubtaskResult, @Nullable JobKey key) {
+        this(pieces, threads, () -> key == null || isSubtaskResult ? null : ResultFile.create(key), isSubtaskResult);
+    }
+
+    /** @param files creates the file for a large result, or returns null if the result must go through the space */
+    ResultAssembler(Pieces pieces, Executor threads, Supplier<@Nullable ResultFile> files, boolean isSubtaskResult) {
+        this.files = files;
+        this.pieces = pieces;
+        this.uploader = new FileUploader(pieces, threads);
+        this.threads = threads;
+        this.isSubtaskResult = isSubtaskResult;
+    }
+
+    /** Returns the receiver of the task's files. */
+    public FileUploader files() {
+        return uploader;
+    }
+
+    /** Appends bytes to the result. Any failure is reported later by {@link #finish}. */
+    public void add(byte[] bytes) {
+        firstPartNanos = startNanos();
+        hasParts = true;
+        chooseDestination(bytes);
+        append(bytes);
+    }
+
+    /** Returns when the first part of the result arrived, or the current time if none has. */
+    public long startNanos() {
+        return hasParts ? firstPartNanos : System.nanoTime();
+    }
+
+    /** Returns the size of the result so far. */
+    public long length() {
+        return length;
+    }
+
+    /**
+     * Chooses a file for a large result, which costs less than authenticating the result and copying it through the
+     * space. The first part decides, because only the last part of a result can be small.
+     */
+    private void chooseDestination(byte[] part) {
+        if (length == 0 && part.length >= SandboxProcessSettings.LARGE_RESULT_BYTES) {
+            file = files.get();
+        }
+    }
+
+    private void append(byte[] bytes) {
+        ResultFile local = file;
+        if (local != null) {
+            try {
+                local.write(bytes);
+                length += bytes.length;
+                return;
+            } catch (IOException e) {
+                LOG.log(
+                        Level.DEBUG,
+                        "Cannot write a result file; sending the result through the space: " + e.toString());
+                leaveFile(local);
+            }
+        }
+        addForSpace(bytes);
+    }
+
+    private void leaveFile(ResultFile failed) {
+        file = null;
+        length = 0;
+        try {
+            failed.moveTo(this::addForSpace);
+        } catch (IOException e) {
+            problem = e;
+        }
+    }
+
+    private void addForSpace(byte[] bytes) {
+        length += bytes.length;
+        if (problem != null) {
+            return;
+        }
+        try {
+            if (blobOutput == null && length > QueuedTaskEntry.MAX_BYTES) {
+                if (isSubtaskResult) {
+                    throw new IOException("a subtask may return at most " + QueuedTaskEntry.MAX_BYTES + " bytes");
+                }
+                blobOutput = pieces.store();
+                inlineBuffer.writeTo(blobOutput);
+                inlineBuffer.reset();
+            }
+            if (blobOutput == null) {
+                inlineBuffer.writeBytes(bytes);
+            } else {
+                blobOutput.write(bytes);
+            }
+        } catch (IOException e) {
+            inlineBuffer.reset();
+            problem = e;
+        }
+    }
+
+    /**
+     * Stores the result, or a reference to it, in the entry.
+     *
+     * @param rest the last bytes of the result
+     * @throws IOException if the space's hosts do not accept the result
+     */
+    void finish(byte[] rest, ResultEntry result) throws IOException {
+        uploader.keep();
+        chooseDestination(rest);
+        if (file == null && length == 0 && rest.length <= QueuedTaskEntry.MAX_BYTES) {
+            result.value = rest;
+            length = rest.length;
+            return;
+        }
+        append(rest);
+        if (problem != null) {
+            throw new IOException(
+                    "cannot store the task's result of " + length + " bytes in the space: " + problem.getMessage(),
+                    problem);
+        }
+        if (file != null) {
+            result.value = file.finish().toByteArray();
+        } else if (blobOutput != null) {
+            result.value = blobOutput.finish().toByteArray();
+        } else {
+            result.value = inlineBuffer.toByteArray();
+            return;
+        }
+        result.kind = Kind.STORED.toString();
+        finished = true;
+    }
+
+    /** Deletes a stored result that will never be read. */
+    public static void drop(@Nullable ResultEntry result, Pieces pieces, Executor threads) {
+        LocalResult local = result == null ? null : LocalResult.in(result);
+        byte[] name = result == null || !Kind.STORED.toString().equals(result.kind) ? null : result.value;
+        if (local != null) {
+            threads.execute(local::delete);
+        } else if (name != null) {
+            threads.execute(() -> drop(BlobReference.of(name), pieces));
+        }
+    }
+
+    static void drop(BlobReference stored, Pieces pieces) {
+        try {
+            pieces.drop(stored);
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "Cannot delete an unused result; it stays on the hosts for an hour: " + e.toString());
+        }
+    }
+
+    /** Releases resources when the task has ended. A partially stored result is deleted. */
+    public void close() {
+        uploader.close();
+        if (file != null && !finished) {
+            file.delete();
+        }
+        BlobOutputStream out = blobOutput;
+        if (out == null) {
+            return;
+        }
+        if (finished) {
+            out.close();
+        } else {
+            threads.execute(() -> undo(out, pieces));
+        }
+    }
+
+    /** Deletes a partial result. It must be finished first, because only finished data has a name to delete it by. */
+    static void undo(BlobOutputStream out, Pieces pieces) {
+        try (out) {
+            drop(out.finish(), pieces);
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "Cannot delete a partial result; it stays on the hosts for an hour: " + e.toString());
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package org.gridspace.worker.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.piece.BlobInputStream;
+import org.gridspace.client.piece.BlobOutputStream;
+import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.piece.Pieces;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.server.net.ConnectionLimits;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.server.net.SpaceServerConfig;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ResultAssemblerTest {
+    private static final byte[] LONG = new byte[QueuedTaskEntry.MAX_BYTES + 1];
+
+    private final List<Runnable> later = new ArrayList<>();
+    private final ResultEntry entry = new ResultEntry();
+    private SpaceServer server;
+    private SpaceClient client;
+    private Pieces pieces;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = SpaceServer.start(
+                new SpaceServerConfig("results", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
+        client = SpaceClient.connect(server.address());
+        pieces = client.pieces();
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        server.close();
+    }
+
+    private void read(BlobReference stored) throws IOException {
+        try (BlobInputStream in = pieces.read(stored)) {
+            assertThat(in.readAllBytes()).isEqualTo(LONG);
+        }
+    }
+
+    @Test
+    void drop_longResultThatNobodyReads_leavesTheHosts() throws Exception {
+        var parts = new ResultAssembler(pieces, later::add, false, null);
+        parts.finish(LONG, entry);
+        parts.close();
+        BlobReference stored = BlobReference.of(entry.value);
+        read(stored);
+        ResultAssembler.drop(entry, pieces, later::add);
+        later.forEach(Runnable::run);
+        assertThatThrownBy(() -> read(stored)).hasMessageContaining("no longer have chunk");
+    }
+
+    @Test
+    void close_taskKilledWithinItsResult_dropsWhatCameOfIt() throws Exception {
+        var parts = new ResultAssembler(pieces, later::add, false, null);
+        parts.add(LONG);
+        parts.close();
+        later.forEach(Runnable::run);
+        BlobReference same;
+        try (BlobOutputStream out = pieces.store()) {
+            out.write(LONG);
+            same = out.finish();
+        }
+        pieces.drop(same); // the last reference, provided that close() released the other
+        assertThatThrownBy(() -> read(same)).hasMessageContaining("no longer have chunk");
+    }
+
+    @Test
+    void finish_subtaskWithALongResult_bringsNothingToTheHosts() {
+        var parts = new ResultAssembler(null, later::add, true, null);
+        parts.add(LONG);
+        assertThatThrownBy(() -> parts.finish(new byte[1], entry)).hasMessageContaining("a subtask may return at most");
+        parts.close();
+        assertThat(later).isEmpty();
+    }
+}
