@@ -3,6 +3,8 @@ package org.gridspace.worker.hostile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -30,21 +32,34 @@ record CatalogueTable(Map<String, List<Line>> byUser) {
     }
 
     String text() {
-        var table = new StringBuilder("| Attack |");
+        var table = new StringBuilder("| Attacks |");
         for (SandboxLevel level : SandboxLevel.values()) {
             table.append(" `").append(level).append("` |");
         }
         table.append("\n|---|")
                 .append("---|".repeat(SandboxLevel.values().length))
                 .append('\n');
+        Map<Row, List<String>> titles = new LinkedHashMap<>();
         for (Catalogued attack : Catalogued.all()) {
-            table.append("| ").append(attack.title()).append(" |");
-            for (SandboxLevel level : SandboxLevel.values()) {
-                table.append(' ').append(cell(attack, level)).append(" |");
-            }
-            table.append('\n');
+            var row = new Row(attack.group(), cells(attack));
+            titles.computeIfAbsent(row, key -> new ArrayList<>()).add(attack.title());
+        }
+        for (Map.Entry<Row, List<String>> row : titles.entrySet()) {
+            table.append("| ").append(String.join("; ", row.getValue())).append(" |");
+            table.append(row.getKey().cells()).append('\n');
         }
         return table.toString();
+    }
+
+    /** Identifies a row, which holds the attacks of one group that have the same outcomes. */
+    private record Row(String group, String cells) {}
+
+    private String cells(Catalogued attack) {
+        var cells = new StringBuilder();
+        for (SandboxLevel level : SandboxLevel.values()) {
+            cells.append(' ').append(cell(attack, level)).append(" |");
+        }
+        return cells.toString();
     }
 
     private String cell(Catalogued attack, SandboxLevel level) {
