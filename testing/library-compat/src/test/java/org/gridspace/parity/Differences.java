@@ -27,15 +27,7 @@ final class Differences {
     private final Map<String, Difference> known = new TreeMap<>();
 
     /** @param says the start of the task's result */
-    private record Difference(String says, String reason) {
-        /** Returns the result as the table shows it. An exception is shown without its truncated message. */
-        String cell() {
-            if (says.startsWith("!")) {
-                return "Throws `" + says.substring(1).split(":", 2)[0] + "`";
-            }
-            return says.isEmpty() ? "A different value" : "`" + says + "`";
-        }
-    }
+    private record Difference(String says, String reason) {}
 
     /** Reads the file with the given name. */
     Differences(String name) throws IOException {
@@ -119,6 +111,6 @@ final class Differences {
     }
 
     private static String row(String part, Difference difference) {
-        return "| " + part + " | " + difference.cell() + " | " + difference.reason() + " |\n";
+        return "| " + part + " | " + difference.reason() + " |\n";
     }
 }

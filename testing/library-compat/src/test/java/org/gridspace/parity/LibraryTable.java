@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.testkit.SourceCheckout;
@@ -21,9 +22,15 @@ final class LibraryTable {
                 .filter(library -> ofLibraries.reasons(library).isEmpty())
                 .count();
         var libraries = new StringBuilder();
+        var others = new StringJoiner(", ", "", ".\n");
         int withoutOption = 0;
         for (Library library : all) {
-            libraries.append(row(library, ofLibraries));
+            boolean isSame = ofLibraries.reasons(library).isEmpty();
+            if (isSame && library.acceptResults().isEmpty()) {
+                others.add(library.name() + " " + library.version());
+            } else {
+                libraries.append(row(library, ofLibraries));
+            }
             withoutOption += library.acceptResults().isEmpty() ? 1 : 0;
         }
         String page = Files.readString(PAGE);
@@ -36,13 +43,15 @@ final class LibraryTable {
                         + "| Library | Version | What the test does | Behavior in a task | Result from an untrusted worker |\n"
                         + "|---|---|---|---|---|\n"
                         + libraries
+                        + "\nThe other libraries behave the same, and their results arrive from an untrusted worker:\n\n"
+                        + others
                         + "\n## Other JVM languages\n\nThese programs behave the same as on a thread pool.\n\n"
                         + "| Language | Version | What the program uses |\n|---|---|---|\n"
                         + Stream.of(Language.values())
                                 .map(each -> "| " + each.title() + " | " + each.version() + " | " + each.use() + " |\n")
                                 .collect(Collectors.joining())
                         + "\n## JDK features that differ\n\n"
-                        + "| Test | Start of the result on a grid | Explanation |\n|---|---|---|\n"
+                        + "| Test | Difference |\n|---|---|\n"
                         + ofPrograms.rows());
     }
 
