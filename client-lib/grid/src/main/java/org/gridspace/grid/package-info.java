@@ -4,7 +4,8 @@
  * <p>Calls run on the caller's thread. Each job has one thread, {@code gridspace-results-…}, that reads results and
  * completes futures. Each grid has one thread, {@code gridspace-leases}, that renews leases.
  *
- * <p>This package may import every other package of the client library; none of them imports this package.
+ * <p>This package may import every other package of the client library; none of them imports this package. Its
+ * subpackages are the stages of a task's path; see {@code docs/internals/architecture.md}.
  */
 @NullMarked
 package org.gridspace.grid;
