@@ -2,9 +2,9 @@
  * Defines the entries through which masters and workers communicate in a space, and the proof of who owns a job.
  *
  * <p>A master writes one {@link org.gridspace.job.JobEntry}, its code as {@link org.gridspace.job.CodeEntry} chunks,
- * and one {@link org.gridspace.job.TaskEntry} per task. A worker takes a task under a task lease, which is a
+ * and one {@link org.gridspace.job.QueuedTaskEntry} per task. A worker takes a task under a task lease, which is a
  * transaction that the worker's heartbeat renews. It commits that transaction together with one
- * {@link org.gridspace.job.ResultEntry}, so removing the task and writing the result are atomic. The master takes the
+ * {@link org.gridspace.job.TaskResultEntry}, so removing the task and writing the result are atomic. The master takes the
  * results and accepts one for each task number.
  *
  * <p><b>Leases.</b> Everything that a master writes is leased, so nothing outlives the master. The job entry and the
