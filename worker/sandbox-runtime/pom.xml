@@ -13,28 +13,39 @@
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
+    <!-- Only for ExpandInvokedynamic. -->
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- With invokedynamic, string concatenation would be linked while a job's frames are on the stack, and would cost each new sandbox
-                 process 30 ms. -->
-            <arg>-XDstringConcat=inline</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- Builds the runtime image for sandbox processes next to this module's jar, but only if something has changed. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Rewrites the class directory, from which both the jar and the image are built. The codec's package child.grid links its own lambdas. -->
+            <id>expand-invokedynamic</id>
+            <phase>process-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:-UsePerfData</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>${project.basedir}/../../client-lib/src/build/ExpandInvokedynamic.java</argument>
+                <argument>${project.build.outputDirectory}</argument>
+                <argument>org/gridspace/child</argument>
+                <argument>org/gridspace/child/protocol</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Builds the runtime image for sandbox processes next to this module's jar, but only if something has changed. -->
             <id>runtime-image</id>
             <phase>process-classes</phase>
             <goals><goal>exec</goal></goals>

@@ -41,6 +41,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,12 +65,15 @@ import org.objectweb.asm.tree.MethodNode;
  * Adds to the client jar the code that the JVM would otherwise generate in every run: a class for each lambda, and the
  * methods {@code equals} and {@code hashCode} of each record. A program usually has no class data sharing archive, and
  * loads such code much faster than it can generate it. Call sites with unusual conversions are left to the JVM.
+ *
+ * <p>Does the same for the sandbox runtime, which must not link a lambda while a job's code is on the stack.
  */
 final class ExpandInvokedynamic {
     /** The lambdas of these packages may be part of a task, and must keep a name that all releases understand. */
     private static final List<String> SENT_WITH_TASKS = List.of("org/gridspace/task/", "org/gridspace/travel/");
 
     private static final String OBJECT = "java/lang/Object";
+    private static final String MARK = "$$Function";
     private static final String FACTORY = "create";
     private static final String INSTANCE = "INSTANCE";
 
@@ -78,23 +82,50 @@ final class ExpandInvokedynamic {
 
     private ExpandInvokedynamic() {}
 
-    /** @param args the path of the jar */
+    /** @param args the path of a jar, or the path of a class directory and the folders in it whose classes to expand */
     public static void main(String[] args) throws IOException {
-        try (FileSystem files = FileSystems.newFileSystem(Path.of(args[0]))) {
-            new ExpandInvokedynamic().expand(files.getPath("/"));
+        var expander = new ExpandInvokedynamic();
+        Path place = Path.of(args[0]);
+        if (args.length > 1) {
+            for (String folder : List.of(args).subList(1, args.length)) {
+                expander.read(place.resolve(folder), 1);
+            }
+            expander.deleteOutdatedLambdas(place);
+            expander.expand(place, FileTime.from(Instant.now()));
+            return;
+        }
+        try (FileSystem files = FileSystems.newFileSystem(place)) {
+            Path root = files.getPath("/");
+            expander.read(root.resolve("org"), Integer.MAX_VALUE);
+            expander.expand(root, Files.getLastModifiedTime(root.resolve("META-INF/MANIFEST.MF"))); // for a reproducible build
         }
     }
 
-    private void expand(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root.resolve("org"))) {
+    private void read(Path folder, int depth) throws IOException {
+        try (Stream<Path> files = Files.walk(folder, depth)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
                 var type = new ClassNode();
                 new ClassReader(Files.readAllBytes(file)).accept(type, 0);
                 classes.put(type.name, type);
             }
         }
+    }
+
+    /** Deletes what an earlier run has made for classes that have been compiled again or removed since. */
+    private void deleteOutdatedLambdas(Path root) throws IOException {
+        for (ClassNode type : List.copyOf(classes.values())) {
+            if (type.name.contains(MARK)) {
+                ClassNode host = classes.get(type.nestHostClass);
+                if (host == null || host.nestMembers == null || !host.nestMembers.contains(type.name)) {
+                    classes.remove(type.name);
+                    Files.delete(root.resolve(type.name + ".class"));
+                }
+            }
+        }
+    }
+
+    private void expand(Path root, FileTime time) throws IOException {
         List.copyOf(classes.values()).forEach(this::expand);
-        FileTime time = Files.getLastModifiedTime(root.resolve("META-INF/MANIFEST.MF")); // for a reproducible build
         for (String name : changed) {
             var writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
             classes.get(name).accept(writer);
@@ -113,7 +144,7 @@ final class ExpandInvokedynamic {
                     writeRecordMethod(type, method, site);
                     changed.add(type.name);
                 } else if (isPlainLambda(type, site)) {
-                    String name = type.name + "$$Function" + ++lambdas;
+                    String name = type.name + MARK + ++lambdas;
                     addToNest(type, lambdaClass(name, type.version, site));
                     method.instructions.set(site, new MethodInsnNode(INVOKESTATIC, name, FACTORY, site.desc));
                 }

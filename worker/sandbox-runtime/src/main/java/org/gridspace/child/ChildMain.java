@@ -28,8 +28,8 @@ import org.gridspace.task.TaskHost;
  * task runs. The task thread belongs to the job's thread group and runs all of the job's code. The job's classes cannot
  * access the main thread or the two pipes.
  *
- * <p>This package must not use lambdas or {@code invokedynamic} string concatenation. They would add 30 ms to the start
- * of the process, and would be linked while the job's code is on the stack.
+ * <p>The build turns the lambdas of this package into classes. Linking them would add 30 ms to the start of the process,
+ * and would happen while the job's code is on the stack.
  */
 public final class ChildMain {
     /** Exit code when the worker has closed the pipe. */

@@ -1,12 +1,10 @@
 package org.gridspace.child;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.security.AccessControlContext;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
-import java.security.PrivilegedExceptionAction;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
 import org.gridspace.child.protocol.SandboxProcessSettings;
@@ -106,23 +104,9 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
         BoundedByteStream bytes =
                 new BoundedByteStream(SandboxProcessSettings.MAX_THROWABLE, "the throwable is larger than ");
         try {
-            AccessController.doPrivileged(new WriteGraphAction(bytes));
+            TaskInvocation.write(thrown, bytes, loader);
             return bytes.toByteArray();
         } catch (Throwable e) { // The throwable cannot be serialized, so only its text is sent.
-            return null;
-        }
-    }
-
-    private final class WriteGraphAction implements PrivilegedExceptionAction<@Nullable Void> {
-        private final BoundedByteStream bytes;
-
-        WriteGraphAction(BoundedByteStream bytes) {
-            this.bytes = bytes;
-        }
-
-        @Override
-        public @Nullable Void run() throws IOException {
-            TaskInvocation.write(thrown, bytes, loader);
             return null;
         }
     }

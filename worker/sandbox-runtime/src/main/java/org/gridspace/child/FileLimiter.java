@@ -10,7 +10,6 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Enforces the limit on the number of files and directories that a job creates. The security manager has to count them,
@@ -67,12 +66,7 @@ final class FileLimiter {
 
     private void recount() {
         int[] older = {tracked.size() - threads};
-        tracked.removeIf(new Predicate<>() {
-            @Override
-            public boolean test(Path path) {
-                return older[0]-- > 0 && isAbsent(path);
-            }
-        });
+        tracked.removeIf(path -> older[0]-- > 0 && isAbsent(path));
         Set<Path> more = new LinkedHashSet<>();
         for (Path path : tracked) {
             if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && !more.contains(path)) {

@@ -5,14 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.JarURLConnection;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.security.AccessController;
 import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.security.PermissionCollection;
-import java.security.PrivilegedAction;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,6 +55,7 @@ final class JobClassLoader extends URLClassLoader {
     private volatile @Nullable String lastInvalidClass;
 
     /** @param taskDataKey null if the job does not trust this worker */
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // The warnings are part of the task's own output.
     JobClassLoader(
             JobJar code,
             URL[] program,
@@ -71,7 +69,7 @@ final class JobClassLoader extends URLClassLoader {
         this.files = new JobClassFiles(code);
         this.domain = domain;
         this.warnings = code.entry(WarningReceiver.FAILS_FILE) == null
-                ? WarningReceiver.showing(new WarningPrinter())
+                ? WarningReceiver.showing(System.err::println) // the stream as it is before a task can replace it
                 : WarningReceiver.failing();
         this.withheld = new WithheldAccessReporter(code, program, warnings);
         this.advisor = new AccessAdvisor(warnings, domain.getPermissions());
@@ -177,45 +175,35 @@ final class JobClassLoader extends URLClassLoader {
 
     /** A class that replaces one of the class path keeps that class's code source, signers and package attributes. */
     private Class<?> defineFromJar(String name, String path, byte[] bytes) {
-        CodeSource source = AccessController.doPrivileged(new FindOriginalAction(name, path));
+        CodeSource source = Privileged.get(() -> findOriginal(name, path));
         return source == null
                 ? defineClass(name, bytes, 0, bytes.length, domain)
                 : defineClass(name, bytes, 0, bytes.length, source);
     }
 
     /** Defines the package of a class on the class path, and returns the class's source, or null if it is not there. */
-    private final class FindOriginalAction implements PrivilegedAction<@Nullable CodeSource> {
-        private final String packageName;
-        private final String path;
-
-        FindOriginalAction(String name, String path) {
-            this.packageName = name.substring(0, Math.max(0, name.lastIndexOf('.')));
-            this.path = path;
+    private @Nullable CodeSource findOriginal(String name, String path) {
+        String packageName = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+        URL url = super.findResource(path);
+        if (url == null) {
+            return null;
         }
-
-        @Override
-        public @Nullable CodeSource run() {
-            URL url = JobClassLoader.super.findResource(path);
-            if (url == null) {
-                return null;
+        try {
+            if (url.getProtocol().equals("file")) {
+                URL directory = new URL(url, "./".concat("../".repeat(path.split("/", -1).length - 1)));
+                return new CodeSource(directory, (CodeSigner[]) null);
             }
-            try {
-                if (url.getProtocol().equals("file")) {
-                    URL directory = new URL(url, "./".concat("../".repeat(path.split("/", -1).length - 1)));
-                    return new CodeSource(directory, (CodeSigner[]) null);
+            var jar = (JarURLConnection) url.openConnection();
+            try (InputStream in = jar.getInputStream()) {
+                in.transferTo(OutputStream.nullOutputStream()); // The signers are known only afterwards.
+                Manifest manifest = jar.getManifest();
+                if (manifest != null && !packageName.isEmpty() && getDefinedPackage(packageName) == null) {
+                    definePackage(packageName, manifest, jar.getJarFileURL());
                 }
-                var jar = (JarURLConnection) url.openConnection();
-                try (InputStream in = jar.getInputStream()) {
-                    in.transferTo(OutputStream.nullOutputStream()); // The signers are known only afterwards.
-                    Manifest manifest = jar.getManifest();
-                    if (manifest != null && !packageName.isEmpty() && getDefinedPackage(packageName) == null) {
-                        definePackage(packageName, manifest, jar.getJarFileURL());
-                    }
-                    return new CodeSource(jar.getJarFileURL(), jar.getJarEntry().getCodeSigners());
-                }
-            } catch (IOException | IllegalArgumentException e) {
-                return null; // The file is unreadable, or another thread has just defined the package.
+                return new CodeSource(jar.getJarFileURL(), jar.getJarEntry().getCodeSigners());
             }
+        } catch (IOException | IllegalArgumentException e) {
+            return null; // The file is unreadable, or another thread has just defined the package.
         }
     }
 
@@ -257,7 +245,7 @@ final class JobClassLoader extends URLClassLoader {
     @Override
     public @Nullable URL findResource(String name) {
         if (code.entry(name) != null) {
-            return AccessController.doPrivileged(new CreateUrlAction(code, name));
+            return urlOf(name);
         }
         URL found = super.findResource(name);
         withheld.resourceRequested(name, found != null);
@@ -268,7 +256,7 @@ final class JobClassLoader extends URLClassLoader {
     public Enumeration<URL> findResources(String name) throws IOException {
         List<URL> all = new ArrayList<>();
         if (code.entry(name) != null) {
-            all.add(AccessController.doPrivileged(new CreateUrlAction(code, name)));
+            all.add(urlOf(name));
         }
         all.addAll(Collections.list(super.findResources(name)));
         if (code.entry(name) == null) {
@@ -278,22 +266,11 @@ final class JobClassLoader extends URLClassLoader {
     }
 
     /** Creates the URL of a jar entry. A URL with a custom handler requires a permission that the job may not have. */
-    private static final class CreateUrlAction implements PrivilegedAction<@Nullable URL> {
-        private final JobJar code;
-        private final String name;
-
-        CreateUrlAction(JobJar code, String name) {
-            this.code = code;
-            this.name = name;
-        }
-
-        @Override
-        public @Nullable URL run() {
-            try {
-                return code.url(name);
-            } catch (MalformedURLException e) {
-                return null;
-            }
+    private @Nullable URL urlOf(String name) {
+        try {
+            return Privileged.callIo(() -> code.url(name));
+        } catch (IOException e) {
+            return null;
         }
     }
 }

@@ -3,10 +3,6 @@ package org.gridspace.child;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import org.gridspace.weaving.ClassLookup;
 import org.gridspace.weaving.LambdaWeaver;
 import org.gridspace.weaving.LocatedClassFile;
@@ -39,49 +35,21 @@ final class JobClassWeaver implements ClassLookup {
     /** Reads a class file from the program's class path. */
     static byte[] read(URL url, String path) throws ClassNotFoundException {
         try {
-            return AccessController.doPrivileged(new ReadClassAction(url, path)).bytes();
-        } catch (PrivilegedActionException e) {
-            throw new ClassNotFoundException(path, e.getCause());
+            return Privileged.callIo(() -> LocatedClassFile.at(url, path)).bytes();
+        } catch (IOException e) {
+            throw new ClassNotFoundException(path, e);
         }
     }
 
     @Override
     public byte @Nullable [] classFile(String internalName) {
         ClassLoader from = internalName.startsWith(TASK_API) ? JobClassWeaver.class.getClassLoader() : program;
-        return AccessController.doPrivileged(new ReadResourceAction(from, internalName.concat(".class")));
-    }
-
-    private static final class ReadResourceAction implements PrivilegedAction<byte @Nullable []> {
-        private final ClassLoader from;
-        private final String path;
-
-        ReadResourceAction(ClassLoader from, String path) {
-            this.from = from;
-            this.path = path;
-        }
-
-        @Override
-        public byte @Nullable [] run() {
-            try (InputStream in = from.getResourceAsStream(path)) {
+        return Privileged.get(() -> {
+            try (InputStream in = from.getResourceAsStream(internalName + ".class")) {
                 return in == null ? null : in.readAllBytes();
             } catch (IOException e) {
                 return null;
             }
-        }
-    }
-
-    private static final class ReadClassAction implements PrivilegedExceptionAction<LocatedClassFile> {
-        private final URL url;
-        private final String path;
-
-        ReadClassAction(URL url, String path) {
-            this.url = url;
-            this.path = path;
-        }
-
-        @Override
-        public LocatedClassFile run() throws IOException {
-            return LocatedClassFile.at(url, path);
-        }
+        });
     }
 }

@@ -1,10 +1,7 @@
 package org.gridspace.child;
 
-import java.security.AccessController;
 import java.security.Permission;
-import java.security.PrivilegedAction;
 import java.util.Properties;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The security manager of a sandbox process. In addition to the standard checks, it protects the runtime's threads,
@@ -95,13 +92,7 @@ final class JobSecurityManager extends SecurityManager {
     @Override
     public void checkWrite(String file) {
         super.checkWrite(file);
-        AccessController.doPrivileged(new PrivilegedAction<@Nullable Void>() {
-            @Override
-            public @Nullable Void run() {
-                files.checkWrite(file);
-                return null;
-            }
-        });
+        Privileged.run(() -> files.checkWrite(file));
     }
 
     /**

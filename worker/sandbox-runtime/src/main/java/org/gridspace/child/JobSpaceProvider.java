@@ -1,8 +1,6 @@
 package org.gridspace.child;
 
 import java.security.AccessControlContext;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.gridspace.child.grid.PipeSpaceFactory;
@@ -83,15 +81,13 @@ final class JobSpaceProvider implements Supplier<JobSpace> {
     @Override
     public JobSpace get() {
         PipeRequestChannel link = link();
-        JobSpace space = link.space();
-        return space != null ? space : link.setIfAbsent(AccessController.doPrivileged(new CreateSpaceAction(link)));
+        return link.space(() -> spaces().of(link));
     }
 
     /** Returns the running task's access to shared objects. Called with the job's code on the stack. */
     HeapPort heap() {
         PipeRequestChannel link = link();
-        HeapPort heap = link.heap();
-        return heap != null ? heap : link.setIfAbsent(AccessController.doPrivileged(new CreateHeapAction(link)));
+        return link.heap(() -> spaces().heapOf(link));
     }
 
     private PipeRequestChannel link() {
@@ -111,36 +107,5 @@ final class JobSpaceProvider implements Supplier<JobSpace> {
             spaces = made;
         }
         return made;
-    }
-
-    /**
-     * Loads the codec and creates a space with the runtime's permissions. The space itself runs with the codec's
-     * permissions.
-     */
-    private final class CreateSpaceAction implements PrivilegedAction<JobSpace> {
-        private final PipeRequestChannel link;
-
-        CreateSpaceAction(PipeRequestChannel link) {
-            this.link = link;
-        }
-
-        @Override
-        public JobSpace run() {
-            return spaces().of(link);
-        }
-    }
-
-    /** Like {@link CreateSpaceAction}, for access to shared objects. */
-    private final class CreateHeapAction implements PrivilegedAction<HeapPort> {
-        private final PipeRequestChannel link;
-
-        CreateHeapAction(PipeRequestChannel link) {
-            this.link = link;
-        }
-
-        @Override
-        public HeapPort run() {
-            return spaces().heapOf(link);
-        }
     }
 }

@@ -52,12 +52,7 @@ final class JobTaskExecutor {
         this.group = group;
         this.signs = signs;
         this.output = output;
-        this.batchHost = new SandboxBatchHost(output, new Runnable() {
-            @Override
-            public void run() {
-                door.endElement();
-            }
-        });
+        this.batchHost = new SandboxBatchHost(output, door::endElement);
         this.door = door;
         this.granted = new ArrayList<>();
         for (PermissionSpec permit : settings.permissions()) {

@@ -1,8 +1,6 @@
 package org.gridspace.child;
 
 import java.io.IOException;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
 import org.jspecify.annotations.Nullable;
@@ -63,13 +61,7 @@ final class LimitExitHandler {
      * @param trace the stack trace, or null
      */
     void exitAtLimit(String limit, String detail, @Nullable String trace) {
-        AccessController.doPrivileged(new PrivilegedAction<@Nullable Void>() {
-            @Override
-            public @Nullable Void run() {
-                reportAndHalt(limit, detail, trace);
-                return null;
-            }
-        });
+        Privileged.run(() -> reportAndHalt(limit, detail, trace));
     }
 
     private synchronized void reportAndHalt(String limit, String detail, @Nullable String trace) {

@@ -85,36 +85,23 @@ final class PipeRequestChannel implements TaskRequestChannel {
         return task;
     }
 
-    /** Returns the task's space, or null if the task has not requested it yet. */
-    synchronized @Nullable JobSpace space() {
+    /**
+     * Returns the task's space. The first call loads the codec and creates the space with the runtime's permissions. The
+     * space itself runs with the codec's permissions.
+     */
+    synchronized JobSpace space(PrivilegedAction<JobSpace> create) {
+        if (space == null) {
+            space = Privileged.get(create);
+        }
         return space;
     }
 
-    /** Sets the task's space unless it is already set, and returns the space that is now in use. */
-    synchronized JobSpace setIfAbsent(JobSpace made) {
-        JobSpace kept = space;
-        if (kept == null) {
-            kept = made;
-            space = made;
+    /** Like {@link #space}, for access to shared objects. */
+    synchronized HeapPort heap(PrivilegedAction<HeapPort> create) {
+        if (heap == null) {
+            heap = Privileged.get(create);
         }
-        return kept;
-    }
-
-    /** Returns the task's access to shared objects, or null if the task has not requested it yet. */
-    synchronized @Nullable HeapPort heap() {
         return heap;
-    }
-
-    /**
-     * Sets the task's access to shared objects unless it is already set, and returns the instance that is now in use.
-     */
-    synchronized HeapPort setIfAbsent(HeapPort made) {
-        HeapPort kept = heap;
-        if (kept == null) {
-            kept = made;
-            heap = made;
-        }
-        return kept;
     }
 
     @Override
@@ -190,12 +177,12 @@ final class PipeRequestChannel implements TaskRequestChannel {
 
     @Override
     public byte[] write(Object object) throws Exception {
-        return call(new SerializeCall(object));
+        return call(() -> SharedValueSerializer.write(object));
     }
 
     @Override
     public @Nullable Object read(byte[] bytes) throws Exception {
-        return call(new DeserializeCall(bytes, loader));
+        return call(() -> SharedValueSerializer.read(bytes, loader));
     }
 
     @Override
@@ -220,31 +207,17 @@ final class PipeRequestChannel implements TaskRequestChannel {
 
     @Override
     public @Nullable Object open(byte[] bytes, String purpose, long number) throws Exception {
-        return call(new OpenCall(loader.guard(), bytes, purpose, number));
+        return call(() -> loader.guard().open(bytes, purpose, number));
     }
 
-    private static final class OpenCall implements Callable<@Nullable Object> {
-        private final TaskDataGuard guard;
-        private final byte[] bytes;
-        private final String purpose;
-        private final long number;
-
-        OpenCall(TaskDataGuard guard, byte[] bytes, String purpose, long number) {
-            this.guard = guard;
-            this.bytes = bytes;
-            this.purpose = purpose;
-            this.number = number;
-        }
-
-        @Override
-        public @Nullable Object call() throws IOException, ClassNotFoundException {
-            return guard.open(bytes, purpose, number);
-        }
-    }
-
+    /**
+     * Allocates a shared object with the runtime's permissions, because the constructor may be inaccessible. The static
+     * initializer of the job's class still runs with the job's permissions.
+     */
     @Override
     public HeapObject make(String type) {
-        return AccessController.doPrivileged(new AllocateAction(loadJobClass(type)));
+        Class<?> found = loadJobClass(type);
+        return Privileged.get(() -> EmptyObjectFactory.make(found));
     }
 
     @Override
@@ -263,51 +236,6 @@ final class PipeRequestChannel implements TaskRequestChannel {
                             .concat(". Refer to the class in the task's code, or share an"
                                     + " instance of it before submitting the task"),
                     e);
-        }
-    }
-
-    /**
-     * Allocates a shared object with the runtime's permissions, because the constructor may be inaccessible. The static
-     * initializer of the job's class still runs with the job's permissions.
-     */
-    private static final class AllocateAction implements PrivilegedAction<HeapObject> {
-        private final Class<?> type;
-
-        AllocateAction(Class<?> type) {
-            this.type = type;
-        }
-
-        @Override
-        public HeapObject run() {
-            return EmptyObjectFactory.make(type);
-        }
-    }
-
-    private static final class SerializeCall implements Callable<byte[]> {
-        private final Object object;
-
-        SerializeCall(Object object) {
-            this.object = object;
-        }
-
-        @Override
-        public byte[] call() throws IOException {
-            return SharedValueSerializer.write(object);
-        }
-    }
-
-    private static final class DeserializeCall implements Callable<@Nullable Object> {
-        private final byte[] bytes;
-        private final JobClassLoader loader;
-
-        DeserializeCall(byte[] bytes, JobClassLoader loader) {
-            this.bytes = bytes;
-            this.loader = loader;
-        }
-
-        @Override
-        public @Nullable Object call() throws IOException, ClassNotFoundException {
-            return SharedValueSerializer.read(bytes, loader);
         }
     }
 

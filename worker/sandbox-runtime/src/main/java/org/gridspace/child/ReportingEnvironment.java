@@ -1,14 +1,9 @@
 package org.gridspace.child;
 
 import java.lang.StackWalker.StackFrame;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.AbstractMap;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.gridspace.graph.UnsafeFieldAccessor;
 import org.gridspace.travel.ProgramEnvironment;
 import org.gridspace.travel.WithheldNames;
@@ -18,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * The environment of a sandbox process, behind {@link System#getenv}. It has the variables that the job sends, and
  * reports when the program's own code looks up one of the program's other variables. Thread-safe.
  */
-@SuppressWarnings("removal") // needed while supported Java versions have a security manager
 final class ReportingEnvironment extends AbstractMap<String, String> {
     /** The packages of the frames that may lie between a lookup and the code that wants the value. */
     private static final Set<String> INTERMEDIARIES =
@@ -78,30 +72,19 @@ final class ReportingEnvironment extends AbstractMap<String, String> {
         if (value == null
                 && key instanceof String name
                 && withheld.contains(name)
-                && AccessController.doPrivileged(new IsCalledByProgram())) {
+                && Privileged.get(this::isCalledByProgram)) {
             loader.withheld().variableRequested(name);
         }
         return value;
     }
 
     /** Libraries and the JDK look up many variables that make no difference. */
-    private final class IsCalledByProgram implements PrivilegedAction<Boolean>, Function<Stream<StackFrame>, Boolean> {
-        @Override
-        public Boolean run() {
-            return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                    .walk(this);
-        }
-
-        @Override
-        public Boolean apply(Stream<StackFrame> frames) {
-            for (Iterator<StackFrame> each = frames.iterator(); each.hasNext(); ) {
-                Class<?> caller = each.next().getDeclaringClass();
-                String name = caller.getPackageName();
-                if (!INTERMEDIARIES.contains(name)) {
-                    return caller.getClassLoader() == loader && loader.guard().isOfProgram(caller);
-                }
-            }
-            return false;
-        }
+    private boolean isCalledByProgram() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.<Class<?>>map(StackFrame::getDeclaringClass)
+                        .filter(caller -> !INTERMEDIARIES.contains(caller.getPackageName()))
+                        .findFirst())
+                .filter(caller -> caller.getClassLoader() == loader && loader.guard().isOfProgram(caller))
+                .isPresent();
     }
 }

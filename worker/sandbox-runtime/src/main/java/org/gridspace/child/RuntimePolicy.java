@@ -2,14 +2,12 @@ package org.gridspace.child;
 
 import java.io.SerializablePermission;
 import java.lang.reflect.ReflectPermission;
-import java.security.AccessController;
 import java.security.CodeSource;
 import java.security.NoSuchAlgorithmException;
 import java.security.Permission;
 import java.security.PermissionCollection;
 import java.security.Permissions;
 import java.security.Policy;
-import java.security.PrivilegedAction;
 import java.security.ProtectionDomain;
 import java.util.PropertyPermission;
 import org.jspecify.annotations.Nullable;
@@ -101,14 +99,11 @@ final class RuntimePolicy extends Policy {
     private Policy platform() {
         Policy known = platform;
         if (known == null) {
-            known = AccessController.doPrivileged(new PrivilegedAction<Policy>() {
-                @Override
-                public Policy run() {
-                    try {
-                        return Policy.getInstance("JavaPolicy", null);
-                    } catch (NoSuchAlgorithmException e) {
-                        throw new IllegalStateException("the JDK has a security manager but no default policy", e);
-                    }
+            known = Privileged.get(() -> {
+                try {
+                    return Policy.getInstance("JavaPolicy", null);
+                } catch (NoSuchAlgorithmException e) {
+                    throw new IllegalStateException("the JDK has a security manager but no default policy", e);
                 }
             });
             platform = known;

@@ -1,10 +1,6 @@
 package org.gridspace.child;
 
 import java.io.IOException;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.gridspace.graph.GraphSizeEstimator;
@@ -13,7 +9,6 @@ import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the batches of mappings in a sandbox process. Confined to the task thread, except for {@link #cancel}. */
-@SuppressWarnings("removal") // needed while supported Java versions have a security manager
 final class SandboxBatchHost implements BatchHost {
     private final CapturedOutput output;
     private final Runnable cleanup;
@@ -66,12 +61,7 @@ final class SandboxBatchHost implements BatchHost {
 
     @Override
     public long measure(Object result, GraphSizeEstimator sizes) {
-        return AccessController.doPrivileged(new PrivilegedAction<Long>() {
-            @Override
-            public Long run() {
-                return sizes.add(result);
-            }
-        });
+        return Privileged.get(() -> sizes.add(result));
     }
 
     @Override
@@ -92,15 +82,6 @@ final class SandboxBatchHost implements BatchHost {
     @Override
     public @Nullable Object copy(Object result) throws IOException {
         JobClassLoader job = Objects.requireNonNull(loader);
-        try {
-            return AccessController.doPrivileged(new PrivilegedExceptionAction<@Nullable Object>() {
-                @Override
-                public @Nullable Object run() throws IOException {
-                    return BatchHost.copy(result, job.resultHooks(), job, job.readHooks());
-                }
-            });
-        } catch (PrivilegedActionException e) {
-            throw new IOException(e.getCause());
-        }
+        return Privileged.callIo(() -> BatchHost.copy(result, job.resultHooks(), job, job.readHooks()));
     }
 }

@@ -1,8 +1,6 @@
 package org.gridspace.child;
 
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
-import org.gridspace.task.heap.HeapPort;
 import org.gridspace.task.heap.TaskHeaps;
 import org.jspecify.annotations.Nullable;
 
@@ -15,20 +13,7 @@ final class SharedHeapBridge {
 
     /** Makes the given provider the source of shared objects for tasks. */
     static void install(JobSpaceProvider door) {
-        TaskHeaps.install(new HeapPortSupplier(door));
-    }
-
-    private static final class HeapPortSupplier implements Supplier<HeapPort> {
-        private final JobSpaceProvider door;
-
-        HeapPortSupplier(JobSpaceProvider door) {
-            this.door = door;
-        }
-
-        @Override
-        public HeapPort get() {
-            return door.heap();
-        }
+        TaskHeaps.install(door::heap);
     }
 
     /** Serializes a task's result and publishes the task's changes to shared objects. */

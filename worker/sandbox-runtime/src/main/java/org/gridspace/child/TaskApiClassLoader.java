@@ -2,10 +2,6 @@ package org.gridspace.child;
 
 import java.io.IOException;
 import java.net.URL;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Enumeration;
 import org.jspecify.annotations.Nullable;
 
@@ -62,14 +58,16 @@ final class TaskApiClassLoader extends ClassLoader {
             }
             return platform.loadClass(name);
         }
-        boolean isFirst = name.startsWith(SHARED) && !usesSharedObjects;
+        if (name.startsWith(SHARED) && !usesSharedObjects) {
+            Privileged.run(() -> {
+                CodecJar.load();
+                SharedHeapBridge.install(door);
+            });
+            usesSharedObjects = true;
+        }
         try {
-            if (isFirst) {
-                AccessController.doPrivileged(new LoadCodecAction(door));
-                usesSharedObjects = true;
-            }
-            return AccessController.doPrivileged(new LoadClassAction(runtimeLoader, name));
-        } catch (PrivilegedActionException e) {
+            return Privileged.callIo(() -> runtimeLoader.loadClass(name));
+        } catch (IOException e) {
             throw new ClassNotFoundException(name, e.getCause());
         }
     }
@@ -81,38 +79,6 @@ final class TaskApiClassLoader extends ClassLoader {
     /** Returns whether the job has loaded any of the classes that implement shared objects. */
     boolean usesSharedObjects() {
         return usesSharedObjects;
-    }
-
-    /** Loads and installs everything that shared objects need, with the runtime's permissions. */
-    private static final class LoadCodecAction implements PrivilegedAction<@Nullable Void> {
-        private final JobSpaceProvider door;
-
-        LoadCodecAction(JobSpaceProvider door) {
-            this.door = door;
-        }
-
-        @Override
-        public @Nullable Void run() {
-            CodecJar.load();
-            SharedHeapBridge.install(door);
-            return null;
-        }
-    }
-
-    /** Loads a class with the runtime's permissions, regardless of the caller. */
-    private static final class LoadClassAction implements PrivilegedExceptionAction<Class<?>> {
-        private final ClassLoader loader;
-        private final String name;
-
-        LoadClassAction(ClassLoader loader, String name) {
-            this.loader = loader;
-            this.name = name;
-        }
-
-        @Override
-        public Class<?> run() throws ClassNotFoundException {
-            return loader.loadClass(name);
-        }
     }
 
     /** Returns JDK resources only. The rest of the runtime's class path does not belong to the program. */

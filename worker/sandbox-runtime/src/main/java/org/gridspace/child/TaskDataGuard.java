@@ -4,14 +4,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.ObjectStreamClass;
 import java.io.OutputStream;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -38,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * valid authentication code is read with the restricted reader, except in the one case that {@link #open} describes.
  * Thread-safe.
  */
-@SuppressWarnings("removal") // needed while supported Java versions have a security manager
 final class TaskDataGuard implements WriteHooks {
     private final JobClassLoader loader;
     private final @Nullable TaskDataKey key;
@@ -69,7 +63,7 @@ final class TaskDataGuard implements WriteHooks {
     void add(TaskCodeClasses code) {
         named.addAll(code.named());
         packages.addAll(code.programPackages());
-        staticFields = new StaticFieldIndex(loader, new IsUsedByTask());
+        staticFields = new StaticFieldIndex(loader, type -> named.contains(type.getName()) || program.test(type));
     }
 
     /** Returns whether a class is one of the program's own. Must be called with the runtime's permissions. */
@@ -85,14 +79,6 @@ final class TaskDataGuard implements WriteHooks {
             }
         }
         return packages.contains(className.substring(0, Math.max(0, className.lastIndexOf('.'))));
-    }
-
-    private final class IsUsedByTask implements Predicate<Class<?>> {
-
-        @Override
-        public boolean test(Class<?> type) {
-            return named.contains(type.getName()) || program.test(type);
-        }
     }
 
     /**
@@ -149,44 +135,33 @@ final class TaskDataGuard implements WriteHooks {
     /** See {@link org.gridspace.child.protocol.TaskRequestChannel#isGuardedLibrary}. */
     @Override
     public boolean isLibrary(Class<?> type) {
-        return AccessController.doPrivileged(new IsLibrary(type));
-    }
-
-    private final class IsLibrary implements PrivilegedAction<Boolean> {
-        private final Class<?> type;
-
-        IsLibrary(Class<?> type) {
-            this.type = type;
-        }
-
-        @Override
-        public Boolean run() {
-            return type.getClassLoader() == loader && !hooks.test(type.isArray() ? type.getComponentType() : type);
-        }
+        return Privileged.get(
+                () -> type.getClassLoader() == loader && !hooks.test(type.isArray() ? type.getComponentType() : type));
     }
 
     /** See {@link org.gridspace.child.protocol.TaskRequestChannel#seal}. */
     byte[] seal(byte[] serialized, Object value, String purpose, long number) throws IOException {
-        return Objects.requireNonNull((byte[]) withRuntimePermissions(new Seal(serialized, value, purpose, number)));
+        return Privileged.callIo(() -> {
+            TaskDataKey signing = signingKey();
+            if (signing != null && purpose.equals(TaskDataKey.NAMED_OBJECT)) {
+                return namedObjectsKey == null
+                        ? signing.sign(TaskDataKey.SHARED_OBJECT, number, serialized)
+                        : namedObjectsKey.sign(purpose, number, serialized);
+            } else if (signing != null) {
+                return signing.sign(purpose, number, serialized);
+            }
+            return !ObjectGraph.isGraph(serialized) && passesFilter(value)
+                    ? serialized
+                    : ObjectGraph.write(value, this);
+        });
     }
 
     /** See {@link org.gridspace.child.protocol.TaskRequestChannel#guardHooks}. */
     byte[] guardHooks(byte[] serialized, Object value) throws IOException {
-        byte[] guarded = skippedHooks().isEmpty() ? null : (byte[]) withRuntimePermissions(new GuardHooks(value));
+        byte[] guarded = skippedHooks().isEmpty()
+                ? null
+                : Privileged.callIo(() -> skippedHooks().writeIfAffected(value, this));
         return guarded == null ? serialized : guarded;
-    }
-
-    private final class GuardHooks implements PrivilegedExceptionAction<byte @Nullable []> {
-        private final Object value;
-
-        GuardHooks(Object value) {
-            this.value = value;
-        }
-
-        @Override
-        public byte @Nullable [] run() throws IOException {
-            return skippedHooks().writeIfAffected(value, TaskDataGuard.this);
-        }
     }
 
     /**
@@ -198,11 +173,11 @@ final class TaskDataGuard implements WriteHooks {
      */
     @Nullable
     Object open(byte[] bytes, String purpose, long number) throws IOException, ClassNotFoundException {
-        if (AccessController.doPrivileged(new Verify(bytes, purpose, number))) {
+        if (Privileged.get(() -> isAuthentic(bytes, purpose, number))) {
             return SharedValueSerializer.read(bytes, loader);
         }
         try {
-            return withRuntimePermissions(new ReadUntrusted(bytes));
+            return Privileged.callIo(() -> readUntrusted(bytes));
         } catch (IOException | RuntimeException | StackOverflowError | LinkageError e) {
             boolean isSharedState =
                     purpose.equals(TaskDataKey.SHARED_OBJECT) || purpose.startsWith(TaskDataKey.SHARED_VALUE_PREFIX);
@@ -213,54 +188,16 @@ final class TaskDataGuard implements WriteHooks {
         }
     }
 
-    private static @Nullable Object withRuntimePermissions(PrivilegedExceptionAction<? extends @Nullable Object> action)
-            throws IOException {
-        try {
-            return AccessController.doPrivileged(action);
-        } catch (PrivilegedActionException e) {
-            throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
-        }
-    }
-
-    private final class Seal implements PrivilegedExceptionAction<byte[]> {
-        private final byte[] serialized;
-        private final Object value;
-        private final String purpose;
-        private final long number;
-
-        Seal(byte[] serialized, Object value, String purpose, long number) {
-            this.serialized = serialized;
-            this.value = value;
-            this.purpose = purpose;
-            this.number = number;
-        }
-
-        @Override
-        public byte[] run() throws IOException {
-            TaskDataKey signing = signingKey();
-            if (signing != null && purpose.equals(TaskDataKey.NAMED_OBJECT)) {
-                return namedObjectsKey == null
-                        ? signing.sign(TaskDataKey.SHARED_OBJECT, number, serialized)
-                        : namedObjectsKey.sign(purpose, number, serialized);
-            } else if (signing != null) {
-                return signing.sign(purpose, number, serialized);
-            }
-            return !ObjectGraph.isGraph(serialized) && passesFilter()
-                    ? serialized
-                    : ObjectGraph.write(value, TaskDataGuard.this);
-        }
-
-        /** Library objects go into a graph, whose reader restricts only those that are keys. */
-        private boolean passesFilter() throws IOException {
-            try (ClassRecorder recorder = new ClassRecorder()) {
-                recorder.writeObject(value);
-                for (Class<?> type : recorder.classes) {
-                    if (isLibrary(type) || !SerialStreamFilter.allows(allowed, type)) {
-                        return false;
-                    }
+    /** Library objects go into a graph, whose reader restricts only those that are keys. */
+    private boolean passesFilter(Object value) throws IOException {
+        try (ClassRecorder recorder = new ClassRecorder()) {
+            recorder.writeObject(value);
+            for (Class<?> type : recorder.classes) {
+                if (isLibrary(type) || !SerialStreamFilter.allows(allowed, type)) {
+                    return false;
                 }
-                return true;
             }
+            return true;
         }
     }
 
@@ -278,43 +215,20 @@ final class TaskDataGuard implements WriteHooks {
         }
     }
 
-    private final class Verify implements PrivilegedAction<Boolean> {
-        private final byte[] bytes;
-        private final String purpose;
-        private final long number;
-
-        Verify(byte[] bytes, String purpose, long number) {
-            this.bytes = bytes;
-            this.purpose = purpose;
-            this.number = number;
+    private boolean isAuthentic(byte[] bytes, String purpose, long number) {
+        if (key != null && key.verifies(purpose, number, bytes)) {
+            return true;
         }
-
-        @Override
-        public Boolean run() {
-            if (key != null && key.verifies(purpose, number, bytes)) {
-                return true;
-            }
-            return namedObjectsKey != null
-                    && purpose.equals(TaskDataKey.SHARED_OBJECT)
-                    && namedObjectsKey.verifies(TaskDataKey.NAMED_OBJECT, number, bytes);
-        }
+        return namedObjectsKey != null
+                && purpose.equals(TaskDataKey.SHARED_OBJECT)
+                && namedObjectsKey.verifies(TaskDataKey.NAMED_OBJECT, number, bytes);
     }
 
-    private final class ReadUntrusted implements PrivilegedExceptionAction<@Nullable Object> {
-        private final byte[] bytes;
-
-        ReadUntrusted(byte[] bytes) {
-            this.bytes = bytes;
+    private @Nullable Object readUntrusted(byte[] bytes) throws IOException, ClassNotFoundException {
+        if (!ResultHeader.isPresentIn(bytes)) {
+            return SharedValueFormat.readUntrusted(bytes, allowed);
         }
-
-        @Override
-        public @Nullable Object run() throws IOException, ClassNotFoundException {
-            int start = ResultHeader.isPresentIn(bytes) ? ResultHeader.BYTES : 0;
-            if (start == 0 && !ObjectGraph.isGraph(bytes)) {
-                return SharedValueFormat.readUntrusted(bytes, allowed);
-            }
-            int length = bytes.length - start;
-            return ObjectGraph.readUntrusted(new ByteArrayInputStream(bytes, start, length), length, allowed);
-        }
+        int length = bytes.length - ResultHeader.BYTES;
+        return ObjectGraph.readUntrusted(new ByteArrayInputStream(bytes, ResultHeader.BYTES, length), length, allowed);
     }
 }

@@ -2,13 +2,8 @@ package org.gridspace.child;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
-import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
-import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.UnaryOperator;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.ObjectGraph;
@@ -91,25 +86,32 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
 
     @SuppressWarnings("checkstyle:IllegalCatch") // It is thrown again.
     private void invoke() throws Exception {
-        OpenTaskAction opening = new OpenTaskAction();
-        Object body = open(opening);
+        ProgramStateRestorer.OpenedTask opened = Privileged.call(() -> program.open(task, number));
+        Subtasks.packWith(subtask -> Privileged.get(() -> opened.pack(subtask)));
         Object value;
         try {
-            value = call(body);
+            value = call(opened.task());
         } catch (Exception | Error e) {
             loader.advisor().explain(e);
             throw e;
         } finally {
             loader.advisor().onTaskEnd();
-            opening.compareLibrarySettings(); // A difference may also be the cause of an exception.
+            if (opened.hasLibrarySettings()) { // A difference may also be the cause of an exception.
+                Privileged.run(opened::compareLibrarySettings);
+            }
         }
-
         if (loader.usesSharedObjects()) {
-            SharedHeapBridge.finish(jobHigh, jobLow, new ResultWriter(value));
+            SharedHeapBridge.finish(jobHigh, jobLow, () -> {
+                write(value, result, loader);
+                return null;
+            });
         } else {
-            new ResultWriter(value).call();
+            write(value, result, loader);
         }
-        opening.warnAboutMutations(value);
+        String lostChanges = opened.isWatched() ? Privileged.get(() -> opened.changes(value)) : null;
+        if (lostChanges != null) {
+            DifferenceWarnings.report(lostChanges);
+        }
     }
 
     private @Nullable Object call(@Nullable Object body) throws Exception {
@@ -129,132 +131,12 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         throw new ClassCastException("a task must be a Callable or a Runnable");
     }
 
-    /** Deserializes the task. A failure is unwrapped, so that a missing class is reported as such. */
-    private static @Nullable Object open(OpenTaskAction opening) throws Exception {
-        try {
-            return AccessController.doPrivileged(opening);
-        } catch (PrivilegedActionException e) {
-            throw e.getException();
-        }
-    }
-
-    /**
-     * Deserializes the task with the runtime's permissions. Any job code that runs during deserialization has the job's
-     * permissions.
-     */
-    private final class OpenTaskAction implements PrivilegedExceptionAction<@Nullable Object>, UnaryOperator<byte[]> {
-        private ProgramStateRestorer.@Nullable OpenedTask opened;
-
-        @Override
-        public @Nullable Object run() throws IOException, ClassNotFoundException {
-            ProgramStateRestorer.OpenedTask made = program.open(task, number);
-            opened = made;
-            Subtasks.packWith(this);
-            return made.task();
-        }
-
-        void compareLibrarySettings() {
-            ProgramStateRestorer.OpenedTask finished = Objects.requireNonNull(opened);
-            if (finished.hasLibrarySettings()) {
-                AccessController.doPrivileged(new CompareSettingsAction(finished));
-            }
-        }
-
-        /** Reports a warning if the task modified values whose changes the program will not see. */
-        void warnAboutMutations(@Nullable Object returned) {
-            ProgramStateRestorer.OpenedTask finished = Objects.requireNonNull(opened);
-            String changes =
-                    finished.isWatched() ? AccessController.doPrivileged(new CompareAction(finished, returned)) : null;
-            if (changes != null) {
-                DifferenceWarnings.report(changes);
-            }
-        }
-
-        @Override
-        public byte[] apply(byte[] subtask) {
-            return AccessController.doPrivileged(new PackAction(Objects.requireNonNull(opened), subtask));
-        }
-    }
-
-    /** Serializes the static fields of a subtask with the runtime's permissions, like a result. */
-    private static final class PackAction implements PrivilegedAction<byte[]> {
-        private final ProgramStateRestorer.OpenedTask parent;
-        private final byte[] subtask;
-
-        PackAction(ProgramStateRestorer.OpenedTask parent, byte[] subtask) {
-            this.parent = parent;
-            this.subtask = subtask;
-        }
-
-        @Override
-        public byte[] run() {
-            return parent.pack(subtask);
-        }
-    }
-
-    private static final class CompareSettingsAction implements PrivilegedAction<@Nullable Void> {
-        private final ProgramStateRestorer.OpenedTask finished;
-
-        CompareSettingsAction(ProgramStateRestorer.OpenedTask finished) {
-            this.finished = finished;
-        }
-
-        @Override
-        public @Nullable Void run() {
-            finished.compareLibrarySettings();
-            return null;
-        }
-    }
-
-    private static final class CompareAction implements PrivilegedAction<@Nullable String> {
-        private final ProgramStateRestorer.OpenedTask finished;
-        private final @Nullable Object returned;
-
-        CompareAction(ProgramStateRestorer.OpenedTask finished, @Nullable Object returned) {
-            this.finished = finished;
-            this.returned = returned;
-        }
-
-        @Override
-        public @Nullable String run() {
-            return finished.changes(returned);
-        }
-    }
-
     /** Serializes an object as a graph with a result header, for a master that has the same classes. */
     static void write(@Nullable Object value, OutputStream to, JobClassLoader loader) throws IOException {
-        to.write(ResultHeader.blank());
-        ObjectGraph.write(value, to, loader.resultHooks());
-    }
-
-    private final class WriteGraphAction implements PrivilegedExceptionAction<@Nullable Void> {
-        private final @Nullable Object value;
-
-        WriteGraphAction(@Nullable Object value) {
-            this.value = value;
-        }
-
-        @Override
-        public @Nullable Void run() throws IOException {
-            write(value, result, loader);
-            return null;
-        }
-    }
-
-    private final class ResultWriter implements Callable<@Nullable Void> {
-        private final @Nullable Object value;
-
-        ResultWriter(@Nullable Object value) {
-            this.value = value;
-        }
-
-        @Override
-        public @Nullable Void call() throws Exception {
-            try {
-                return AccessController.doPrivileged(new WriteGraphAction(value));
-            } catch (PrivilegedActionException e) {
-                throw e.getException();
-            }
-        }
+        Privileged.callIo(() -> {
+            to.write(ResultHeader.blank());
+            ObjectGraph.write(value, to, loader.resultHooks());
+            return true;
+        });
     }
 }

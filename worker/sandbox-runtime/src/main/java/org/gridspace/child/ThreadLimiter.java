@@ -1,8 +1,6 @@
 package org.gridspace.child;
 
 import java.lang.ref.WeakReference;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -74,14 +72,11 @@ final class ThreadLimiter {
 
     /** Returns whether the thread class uses the JDK's {@code getState} rather than an override from the job. */
     private static boolean usesStandardGetState(Class<?> type) {
-        return AccessController.doPrivileged(new PrivilegedAction<Boolean>() {
-            @Override
-            public Boolean run() {
-                try {
-                    return type.getMethod("getState").getDeclaringClass() == Thread.class;
-                } catch (NoSuchMethodException | LinkageError e) { // The job's class refers to missing classes.
-                    return false;
-                }
+        return Privileged.get(() -> {
+            try {
+                return type.getMethod("getState").getDeclaringClass() == Thread.class;
+            } catch (NoSuchMethodException | LinkageError e) { // The job's class refers to missing classes.
+                return false;
             }
         });
     }
