@@ -16,6 +16,8 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.jar.Manifest;
+import org.gridspace.graph.KryoSerializers;
+import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.travel.ClassPathListCodec;
@@ -77,6 +79,15 @@ final class JobClassLoader extends URLClassLoader {
         this.hasQuorum = code.entry(TaskDataKey.QUORUM_FILE) != null;
         EnvironmentApplier.setAssertions(code, this);
         this.guard = TaskDataGuard.of(code, this, taskDataKey);
+    }
+
+    /** Applies the job's environment variables and serializers to this process. */
+    void install() throws IOException {
+        ReportingEnvironment.install(code, this);
+        byte[] serializers = code.entry(KryoSerializers.FILE);
+        if (serializers != null) {
+            ObjectGraph.replaceInProcess(KryoSerializers.of(serializers, this));
+        }
     }
 
     /** Adds another jar of the job, or returns false if its tasks need another process. */

@@ -20,8 +20,6 @@ import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.FrameType;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.child.protocol.SandboxProcessSettings.PermissionSpec;
-import org.gridspace.graph.KryoSerializers;
-import org.gridspace.graph.ObjectGraph;
 import org.gridspace.task.Subtasks;
 import org.jspecify.annotations.Nullable;
 
@@ -155,11 +153,7 @@ final class JobTaskExecutor {
             permissions.setReadOnly();
             ProtectionDomain domain = new ProtectionDomain(source, permissions);
             loader = new JobClassLoader(code, program, domain, new TaskApiClassLoader(door), taskDataKey);
-            ReportingEnvironment.install(code, loader);
-            byte[] serializers = code.entry(KryoSerializers.FILE);
-            if (serializers != null) {
-                ObjectGraph.replaceInProcess(KryoSerializers.of(serializers, loader));
-            }
+            loader.install();
             if (program.length > 0) {
                 EnvironmentApplier.setSystemClassLoader(loader);
             }

@@ -7,8 +7,6 @@ import java.security.Permissions;
 import java.security.ProtectionDomain;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.SandboxProcessSettings;
-import org.gridspace.graph.KryoSerializers;
-import org.gridspace.graph.ObjectGraph;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +30,7 @@ public final class UnconfinedJob {
                 new ProtectionDomain(code.source(), new Permissions()),
                 new TaskApiClassLoader(door),
                 null);
-        ReportingEnvironment.install(code, loader);
-        byte[] serializers = code.entry(KryoSerializers.FILE);
-        if (serializers != null) {
-            ObjectGraph.replaceInProcess(KryoSerializers.of(serializers, loader));
-        }
+        loader.install();
         EnvironmentApplier.setSystemClassLoader(loader);
         Thread.currentThread().setContextClassLoader(loader);
     }

@@ -1,21 +1,19 @@
 package org.gridspace.child.grid;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.io.ObjectStreamClass;
 import java.io.ObjectStreamConstants;
 import java.nio.ByteBuffer;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
-import java.util.List;
 import org.gridspace.child.protocol.TaskRequestChannel;
 import org.gridspace.task.JobSpaceException;
 import org.gridspace.task.JobSpaceException.Happened;
 import org.gridspace.task.JobSpaceException.Reason;
 import org.gridspace.task.TaskCheckpoint;
+import org.gridspace.travel.LoaderObjectInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,17 +21,6 @@ import org.jspecify.annotations.Nullable;
  * permissions. Stateless.
  */
 final class CheckpointAndSubtaskSerializer {
-    private static final List<Class<?>> PRIMITIVES = List.of(
-            boolean.class,
-            byte.class,
-            char.class,
-            short.class,
-            int.class,
-            long.class,
-            float.class,
-            double.class,
-            void.class);
-
     private CheckpointAndSubtaskSerializer() {}
 
     static byte[] bytes(@Nullable Object state) {
@@ -75,8 +62,10 @@ final class CheckpointAndSubtaskSerializer {
         return state;
     }
 
-    static @Nullable Object object(byte[] bytes) {
-        try (ObjectInputStream in = new ContextObjectInputStream(bytes)) {
+    /** Resolves classes with the thread's context class loader, which is the job's loader. */
+    private static @Nullable Object object(byte[] bytes) {
+        PrivilegedAction<ClassLoader> loader = () -> Thread.currentThread().getContextClassLoader();
+        try (ObjectInputStream in = new LoaderObjectInputStream(bytes, AccessController.doPrivileged(loader))) {
             return in.readObject();
         } catch (IOException | ClassNotFoundException e) {
             throw new JobSpaceException(
@@ -96,32 +85,6 @@ final class CheckpointAndSubtaskSerializer {
         public synchronized void write(byte[] bytes, int offset, int length) {
             requireSize((long) count + length);
             super.write(bytes, offset, length);
-        }
-    }
-
-    /** Resolves classes with the thread's context class loader, which is the job's loader. */
-    private static final class ContextObjectInputStream extends ObjectInputStream {
-        private final @Nullable ClassLoader loader = AccessController.doPrivileged(new GetContextLoaderAction());
-
-        ContextObjectInputStream(byte[] bytes) throws IOException {
-            super(new ByteArrayInputStream(bytes));
-        }
-
-        @Override
-        protected Class<?> resolveClass(ObjectStreamClass type) throws IOException, ClassNotFoundException {
-            for (Class<?> primitive : PRIMITIVES) {
-                if (primitive.getName().equals(type.getName())) {
-                    return primitive;
-                }
-            }
-            return Class.forName(type.getName(), false, loader);
-        }
-    }
-
-    private static final class GetContextLoaderAction implements PrivilegedAction<@Nullable ClassLoader> {
-        @Override
-        public @Nullable ClassLoader run() {
-            return Thread.currentThread().getContextClassLoader();
         }
     }
 }
