@@ -29,11 +29,8 @@ class ArchitectureTest extends ArchitectureRules {
         "org.gridspace.examples..", "org.gridspace.benchmarks..", "org.gridspace.verify.."
     };
 
-    private static final String IN_THE_SANDBOX = "runs in the sandbox, on its own job's bytes";
     private static final String OWN_BYTES = "reads what this process, or one that it has started, has written";
     private static final Map<String, String> WITHOUT_FILTER = Map.of(
-            "child.grid.CheckpointAndSubtaskSerializer$ContextObjectInputStream",
-            IN_THE_SANDBOX,
             "child.Preloader",
             OWN_BYTES,
             "codec.rmi.RemoteObject",
