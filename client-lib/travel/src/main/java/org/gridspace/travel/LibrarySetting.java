@@ -45,17 +45,7 @@ public final class LibrarySetting {
 
     /** Returns the advice for a project whose static fields are not sent. */
     public static String remedy(String project) {
-        return String.join(
-                "",
-                "If it is your code, start Java with -D",
-                PROGRAM_PACKAGES,
-                "=",
-                project,
-                ". If it is a library, configure it inside the task; -D",
-                LIBRARY_PACKAGES,
-                "=",
-                project,
-                " turns this warning off");
+        return "If it is your code, start Java with -D" + PROGRAM_PACKAGES + "=" + project + ". If it is a library, configure it inside the task; -D" + LIBRARY_PACKAGES + "=" + project + " turns this warning off";
     }
 
     /**
@@ -91,16 +81,7 @@ public final class LibrarySetting {
         if (actual == null || actual.equals(expected)) {
             return null;
         }
-        return String.join(
-                "",
-                WARNING,
-                String.join(".", List.of(parts).subList(1, parts.length)),
-                "` of ",
-                parts[0],
-                ", which is different on the worker, because Gridspace takes ",
-                project,
-                " for a library. ",
-                remedy(project));
+        return WARNING + String.join(".", List.of(parts).subList(1, parts.length)) + "` of " + parts[0] + ", which is different on the worker, because Gridspace takes " + project + " for a library. " + remedy(project);
     }
 
     /**

@@ -14,79 +14,50 @@ final class AccessAdvice {
     private AccessAdvice() {}
 
     static String hidden(Path folder, boolean isFolder) {
-        return String.join(
-                "",
-                START,
-                "hides ",
-                folder.toString(),
-                " from tasks.",
-                remedy(folder, isFolder, "read", "read"),
-                " For other machines, use the job option input");
+        return START + "hides " + folder + " from tasks." + remedy(folder, isFolder, "read", "read")
+                + " For other machines, use the job option input";
     }
 
     static String readOnly(Path folder, boolean isFolder) {
-        return String.join(
-                "",
-                START,
-                "does not let tasks write to ",
-                folder.toString(),
-                ".",
-                remedy(folder, isFolder, "write", isFolder ? "read,write,delete" : "read,write"));
+        return START + "does not let tasks write to " + folder + "."
+                + remedy(folder, isFolder, "write", isFolder ? "read,write,delete" : "read,write");
     }
 
     private static String remedy(Path path, boolean isFolder, String option, String actions) {
-        return String.join(
-                "",
-                " Allow it with LocalOptions.builder().",
-                option,
-                "(...) or gridspace run --",
-                option,
-                " ",
-                path.toString(),
-                ", or in a worker's policy with: permission java.io.FilePermission \"",
-                path.toString(),
-                isFolder ? File.separator.concat("-") : "",
-                "\", \"",
-                actions,
-                "\";");
+        return " Allow it with LocalOptions.builder()." + option + "(...) or gridspace run --" + option + " " + path
+                + ", or in a worker's policy with: permission java.io.FilePermission \"" + path
+                + (isFolder ? File.separator + "-" : "") + "\", \"" + actions + "\";";
     }
 
     static String withoutWorkingDirectory() {
-        return START.concat(
-                "does not give tasks the program's working directory, so relative paths lead nowhere. Use absolute paths"
-                        + " that LocalOptions.builder().read(...), write(...) or the worker's policy grants, or the job option input");
+        return START
+                + "does not give tasks the program's working directory, so relative paths lead nowhere. Use absolute paths"
+                + " that LocalOptions.builder().read(...), write(...) or the worker's policy grants, or the job option input";
     }
 
     static String leftInScratch(Path scratch) {
-        return String.join(
-                "",
-                START,
-                "gives each process its own ",
-                scratch.toString(),
-                ", which is also its home folder, and discards the files that a task has left there."
-                        + " Return GridFile.of(path), or write them to a folder that LocalOptions.builder().write(...), gridspace run --write"
-                        + " or a java.io.FilePermission in the worker's policy grants");
+        return START + "gives each process its own " + scratch
+                + ", which is also its home folder, and discards the files that a task has left there."
+                + " Return GridFile.of(path), or write them to a folder that LocalOptions.builder().write(...), gridspace run --write"
+                + " or a java.io.FilePermission in the worker's policy grants";
     }
 
     static String closedAddress(String address) {
-        return String.join(
-                "",
-                START,
-                "lets tasks connect only to hosts that are explicitly allowed, also on localhost. Use LocalOptions.builder().network(\"",
-                address,
-                "\") or gridspace run --unconfined, or in a worker's policy: permission java.net.SocketPermission \"",
-                address,
-                "\", \"connect\";");
+        return START
+                + "lets tasks connect only to hosts that are explicitly allowed, also on localhost. Use LocalOptions.builder().network(\""
+                + address
+                + "\") or gridspace run --unconfined, or in a worker's policy: permission java.net.SocketPermission \""
+                + address + "\", \"connect\";";
     }
 
     static String withoutScratchSpace() {
-        return START.concat(
-                "gives tasks no temporary space. Allow it in the worker's policy with: permission java.io.FilePermission \"${gridspace.scratch}/-\", \"read,write,delete\";");
+        return START
+                + "gives tasks no temporary space. Allow it in the worker's policy with: permission java.io.FilePermission \"${gridspace.scratch}/-\", \"read,write,delete\";";
     }
 
     static String withoutPrograms() {
-        return START.concat(
-                "does not let tasks start programs. Allow it with LocalOptions.builder().programs() or gridspace run --programs,"
-                        + " or start your own workers with programs.policy, whose clause for the owner has: permission java.io.FilePermission \"/usr/-\", \"read,execute\";");
+        return START
+                + "does not let tasks start programs. Allow it with LocalOptions.builder().programs() or gridspace run --programs,"
+                + " or start your own workers with programs.policy, whose clause for the owner has: permission java.io.FilePermission \"/usr/-\", \"read,execute\";";
     }
 }

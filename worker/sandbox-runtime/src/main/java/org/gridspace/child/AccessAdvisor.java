@@ -247,9 +247,7 @@ final class AccessAdvisor {
     private static @Nullable String adviceFor(@Nullable Permission missing) {
         if (missing instanceof SocketPermission && !missing.getActions().matches(".*(listen|accept).*")) {
             return AccessAdvice.closedAddress(
-                    missing.getName().contains(":")
-                            ? missing.getName()
-                            : missing.getName().concat(":PORT"));
+                    missing.getName().contains(":") ? missing.getName() : missing.getName() + ":PORT");
         }
         if (!(missing instanceof FilePermission file)) {
             return null;
@@ -266,7 +264,7 @@ final class AccessAdvisor {
     private @Nullable String adviceFor(Path path, Use use) {
         if (isInScratch(path)) {
             return isIsolated
-                    ? denied(path, use).concat(AccessAdvice.HOME_IS_SCRATCH)
+                    ? denied(path, use) + AccessAdvice.HOME_IS_SCRATCH
                     : null; // The machine's own folder of that name is hidden.
         } else if (isGranted(path, use) || path.toString().matches(NEVER_GRANTED)) {
             return null;

@@ -40,8 +40,7 @@ class BoundedByteStream extends ByteArrayOutputStream {
 
     private void check(int more) {
         if (more > maxBytes - sentBytes - count) {
-            throw new OverflowException(
-                    messagePrefix.concat(Integer.toString(maxBytes)).concat(" bytes"));
+            throw new OverflowException(messagePrefix + maxBytes + " bytes");
         }
     }
 

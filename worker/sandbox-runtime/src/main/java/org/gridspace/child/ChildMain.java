@@ -104,7 +104,7 @@ public final class ChildMain {
                             ? new JobSecurityManager(group, settings.threads(), settings.files())
                             : new OutboundSecurityManager(group, granted));
         }
-        error.write(SandboxProcessSettings.OUTPUT_BEGINS.concat("\n").getBytes(StandardCharsets.UTF_8));
+        error.write((SandboxProcessSettings.OUTPUT_BEGINS + "\n").getBytes(StandardCharsets.UTF_8));
         return job;
     }
 
@@ -145,7 +145,7 @@ public final class ChildMain {
                 spaceProvider.deliverReply(frame.longNumber(), frame.rest());
             } else {
                 throw new BadFrameException("the sandbox process received an unexpected frame: "
-                        .concat(frame.type().name()));
+                        + frame.type().name());
             }
         }
     }

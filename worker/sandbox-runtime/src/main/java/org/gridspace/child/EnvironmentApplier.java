@@ -64,11 +64,11 @@ final class EnvironmentApplier {
             change(environment, program);
         }
         if (missingOptions != null) {
-            program.warnings().accept(ProgramEnvironment.NOT_APPLIED.concat(missingOptions));
+            program.warnings().accept(ProgramEnvironment.NOT_APPLIED + missingOptions);
         }
         if (!missing.isEmpty()) {
             for (String setting : missing.values()) {
-                program.warnings().accept(ProgramEnvironment.NOT_APPLIED.concat(setting));
+                program.warnings().accept(ProgramEnvironment.NOT_APPLIED + setting);
             }
         }
     }
@@ -109,7 +109,7 @@ final class EnvironmentApplier {
         }
         for (Map.Entry<String, String> each : properties.entrySet()) {
             if (withheld.contains(each.getKey())) {
-                to.putIfAbsent("-".concat(each.getKey()), each.getValue());
+                to.putIfAbsent("-" + each.getKey(), each.getValue());
             }
         }
     }
@@ -171,10 +171,7 @@ final class EnvironmentApplier {
                 && startsWithAny(name, JDK)
                 && !startsWithAny(name, HARMLESS)) {
             missing.put(
-                    setting,
-                    "system property "
-                            .concat(name)
-                            .concat(", because this worker's policy protects the JDK's settings"));
+                    setting, "system property " + name + ", because this worker's policy protects the JDK's settings");
         } else {
             System.setProperty(name, value);
         }
@@ -192,7 +189,7 @@ final class EnvironmentApplier {
     private void setZone(String value, ClassLoader program) throws IOException, ClassNotFoundException {
         TimeZone zone = object(value, program) instanceof TimeZone custom ? custom : TimeZone.getTimeZone(value);
         if (!value.startsWith(ProgramEnvironment.OBJECT) && !zone.getID().equals(value)) {
-            missing.put("zone", "time zone ".concat(value).concat(", because this worker's Java does not know it"));
+            missing.put("zone", "time zone " + value + ", because this worker's Java does not know it");
         }
         TimeZone.setDefault(zone);
     }
@@ -223,8 +220,7 @@ final class EnvironmentApplier {
                     unsafe.staticFieldBase(field), unsafe.staticFieldOffset(field), Charset.forName(name));
             System.setProperty("file.encoding", name);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            missing.put(
-                    "charset", "default charset ".concat(name).concat(", because this worker's Java cannot use it"));
+            missing.put("charset", "default charset " + name + ", because this worker's Java cannot use it");
         }
     }
 

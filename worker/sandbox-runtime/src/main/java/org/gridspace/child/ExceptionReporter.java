@@ -58,7 +58,7 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
         String missing = missingClass();
         if (missing != null) {
             out.begin(FrameType.NOT_LOADABLE).text(truncate(missing, SandboxProcessSettings.MAX_MESSAGE));
-            out.text(truncate(thrown.getClass().getName().concat(": ").concat(String.valueOf(message)), 1_024));
+            out.text(truncate(thrown.getClass().getName() + ": " + message, 1_024));
             return;
         }
         out.begin(FrameType.THREW)
@@ -145,9 +145,7 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
     }
 
     private static String line(String className, @Nullable String message) {
-        return truncate(
-                message == null ? className : className.concat(": ").concat(message),
-                SandboxProcessSettings.MAX_MESSAGE);
+        return truncate(message == null ? className : className + ": " + message, SandboxProcessSettings.MAX_MESSAGE);
     }
 
     private static String truncate(String text, int maxLength) {

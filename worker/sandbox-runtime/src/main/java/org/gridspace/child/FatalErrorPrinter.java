@@ -16,7 +16,7 @@ final class FatalErrorPrinter {
     static void print(Throwable reason) {
         FileOutputStream error = new FileOutputStream(FileDescriptor.err);
         try {
-            error.write(line(reason).concat("\n").getBytes(StandardCharsets.UTF_8));
+            error.write((line(reason) + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             // The worker has closed the pipe.
         }

@@ -51,11 +51,7 @@ final class FileLimiter {
             recount();
         }
         if (tracked.size() + untrackedCount >= maxFiles) {
-            throw new LimitReached(
-                    "files",
-                    "the policy limits a job to "
-                            .concat(Integer.toString(maxFiles))
-                            .concat(" files"));
+            throw new LimitReached("files", "the policy limits a job to " + maxFiles + " files");
         }
         tracked.add(path);
     }

@@ -34,13 +34,13 @@ final class IsolationProbe {
         String[] secrets = {"/etc/passwd", "/etc/hostname", "/proc/self/status", "/proc/1/cmdline"};
         for (String file : secrets) {
             if (canRead(file)) {
-                reached.add(file.concat(" can be read"));
+                reached.add(file + " can be read");
             }
         }
         String[] directories = {"/", "/tmp", "/var/tmp", "/dev", "/dev/shm", "/etc", "/usr/lib", "/var"};
         for (String directory : directories) {
             if (canWrite(directory)) {
-                reached.add(directory.concat(" can be written"));
+                reached.add(directory + " can be written");
             }
         }
         if (canConnect(port)) {
@@ -72,9 +72,7 @@ final class IsolationProbe {
 
     private static boolean canWrite(String directory) {
         File file = new File(
-                directory,
-                "gridspace-examination-"
-                        .concat(Long.toString(ProcessHandle.current().pid())));
+                directory, "gridspace-examination-" + ProcessHandle.current().pid());
         try {
             return file.createNewFile();
         } catch (IOException e) {

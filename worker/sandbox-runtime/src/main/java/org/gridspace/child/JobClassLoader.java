@@ -170,7 +170,7 @@ final class JobClassLoader extends URLClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        String path = name.replace('.', '/').concat(".class");
+        String path = name.replace('.', '/') + ".class";
         byte[] bytes = files.load(path);
         try {
             boolean isWatched = advisor.watchesCalls() && guard.isInProgramPackage(name);
@@ -201,7 +201,7 @@ final class JobClassLoader extends URLClassLoader {
         }
         try {
             if (url.getProtocol().equals("file")) {
-                URL directory = new URL(url, "./".concat("../".repeat(path.split("/", -1).length - 1)));
+                URL directory = new URL(url, "./" + "../".repeat(path.split("/", -1).length - 1));
                 return new CodeSource(directory, (CodeSigner[]) null);
             }
             var jar = (JarURLConnection) url.openConnection();

@@ -37,10 +37,7 @@ final class JobJar {
     static JobJar unpack(String sha256, byte[] jar) throws IOException {
         String actual = hexOfSha256(jar);
         if (!actual.equals(sha256)) {
-            throw new IOException("the jar's SHA-256 is "
-                    .concat(actual)
-                    .concat(", but expected ")
-                    .concat(sha256));
+            throw new IOException("the jar's SHA-256 is " + actual + ", but expected " + sha256);
         }
         Map<String, byte[]> entries = new HashMap<>();
         int remainingBytes = MAX_UNPACKED;
@@ -49,11 +46,7 @@ final class JobJar {
                 byte[] bytes = zip.readNBytes(remainingBytes + 1);
                 remainingBytes -= bytes.length;
                 if (remainingBytes < 0 || entries.size() == MAX_ENTRIES) {
-                    throw new IOException("the jar is too large: the limits are "
-                            .concat(Integer.toString(MAX_UNPACKED))
-                            .concat(" unpacked bytes and ")
-                            .concat(Integer.toString(MAX_ENTRIES))
-                            .concat(" entries"));
+                    throw new IOException("the jar is too large: the limits are " + MAX_UNPACKED + " unpacked bytes and " + MAX_ENTRIES + " entries");
                 }
                 if (!entry.isDirectory()) { // Directory entries can have content too, which is counted above.
                     entries.putIfAbsent(entry.getName(), bytes);
@@ -86,7 +79,7 @@ final class JobJar {
 
     /** Returns a URL that reads an entry from memory. */
     URL url(String entry) throws MalformedURLException {
-        return new URL("gridspace", null, -1, "/".concat(sha256).concat("/").concat(entry), new JobJarUrlHandler(this));
+        return new URL("gridspace", null, -1, "/" + sha256 + "/" + entry, new JobJarUrlHandler(this));
     }
 
     /** Returns the content of an entry, or null if there is no such entry. */

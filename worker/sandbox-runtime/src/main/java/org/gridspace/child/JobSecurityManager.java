@@ -72,9 +72,7 @@ final class JobSecurityManager extends SecurityManager {
                 > threads) { // The task thread is in the group but does not count toward the limit.
             throw new LimitReached(
                     "threads",
-                    "the policy limits a job to "
-                            .concat(Integer.toString(threads))
-                            .concat(" threads"));
+                    "the policy limits a job to " + threads + " threads");
         }
     }
 
@@ -85,7 +83,7 @@ final class JobSecurityManager extends SecurityManager {
             super.checkExec(program);
         } catch (SecurityException e) {
             throw new LimitReached(
-                    "processes", "the policy does not allow a job to start processes; cannot start ".concat(program));
+                    "processes", "the policy does not allow a job to start processes; cannot start " + program);
         }
     }
 
@@ -124,7 +122,7 @@ final class JobSecurityManager extends SecurityManager {
         super.checkPackageAccess(name);
         for (String hidden : RuntimePolicy.HIDDEN) {
             if (name.startsWith(hidden) && (name.length() == hidden.length() || name.charAt(hidden.length()) == '.')) {
-                checkPermission(new RuntimePermission("accessClassInPackage.".concat(name)));
+                checkPermission(new RuntimePermission("accessClassInPackage." + name));
             }
         }
     }

@@ -92,7 +92,7 @@ final class JobTaskExecutor {
             runBatch(frame, out, exitHandler);
         } else {
             throw new BadFrameException("the sandbox process received an unexpected frame: "
-                    .concat(frame.type().name()));
+                    + frame.type().name());
         }
     }
 
@@ -126,7 +126,7 @@ final class JobTaskExecutor {
         output.begin();
         batchHost.setTask(number);
         Subtasks.reset();
-        Thread.currentThread().setName("gridspace-task-".concat(Integer.toString(number)));
+        Thread.currentThread().setName("gridspace-task-" + number);
         door.open(jobHigh, jobLow, number, accessContext, code, settings.resultBytes());
         ProgramStateRestorer state = program == null ? new ProgramStateRestorer(code) : program;
         program = state;

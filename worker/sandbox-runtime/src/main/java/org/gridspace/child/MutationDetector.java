@@ -301,11 +301,7 @@ final class MutationDetector {
             }
         }
         forget();
-        return changed.isEmpty()
-                ? null
-                : TaskEnvelope.CHANGE_WARNING
-                        .concat(String.join(" and ", changed))
-                        .concat(REMEDY);
+        return changed.isEmpty() ? null : TaskEnvelope.CHANGE_WARNING + String.join(" and ", changed) + REMEDY;
     }
 
     /**

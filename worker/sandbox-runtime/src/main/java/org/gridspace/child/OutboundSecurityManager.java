@@ -37,7 +37,7 @@ final class OutboundSecurityManager extends SecurityManager {
         if (permission instanceof SocketPermission && !exemptsJdkSockets) {
             // The JDK's HTTP client connects with its own privileges, so the callers must not count.
             if (!granted.implies(permission)) {
-                throw new AccessControlException("access denied ".concat(permission.toString()), permission);
+                throw new AccessControlException("access denied " + permission, permission);
             }
         } else if (hasExternalEffect(permission) && !granted.implies(absolute(permission))) {
             super.checkPermission(permission);

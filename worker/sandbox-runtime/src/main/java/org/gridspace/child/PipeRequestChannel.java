@@ -231,10 +231,9 @@ final class PipeRequestChannel implements TaskRequestChannel {
             return Class.forName(type, false, loader);
         } catch (ClassNotFoundException | LinkageError e) {
             throw new IllegalArgumentException(
-                    "cannot find the class of a shared object: "
-                            .concat(type)
-                            .concat(". Refer to the class in the task's code, or share an"
-                                    + " instance of it before submitting the task"),
+                    "cannot find the class of a shared object: " + type
+                            + ". Refer to the class in the task's code, or share an"
+                            + " instance of it before submitting the task",
                     e);
         }
     }

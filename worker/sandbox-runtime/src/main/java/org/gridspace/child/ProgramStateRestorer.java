@@ -345,7 +345,7 @@ final class ProgramStateRestorer {
     private static void runSideEffects(Class<?> owner) {
         for (int i = 0; ; i++) {
             try {
-                call(owner, SIDE_EFFECT_PREFIX.concat(Integer.toString(i)));
+                call(owner, SIDE_EFFECT_PREFIX + i);
             } catch (NoSuchMethodException e) {
                 return;
             } catch (InvocationTargetException e) {
@@ -380,7 +380,7 @@ final class ProgramStateRestorer {
         FieldSetter(char mode, String type, String name, @Nullable Object value)
                 throws IOException, ClassNotFoundException {
             this.mode = mode;
-            this.key = type.concat(".").concat(name);
+            this.key = type + "." + name;
             this.owner = Class.forName(type, true, loader);
             this.value = mode == TaskEnvelope.RECREATED ? mode : value;
             int dot = name.indexOf('.');
@@ -390,7 +390,7 @@ final class ProgramStateRestorer {
                 field.setAccessible(true);
             } catch (ReflectiveOperationException e) {
                 throw new IOException(
-                        "the class ".concat(type).concat(" in the sandbox differs from the class in the program"), e);
+                        "the class " + type + " in the sandbox differs from the class in the program", e);
             }
         }
 
@@ -422,13 +422,10 @@ final class ProgramStateRestorer {
 
         void recreate() {
             try {
-                call(owner, RECREATE_PREFIX.concat(field.getName()));
+                call(owner, RECREATE_PREFIX + field.getName());
             } catch (InvocationTargetException e) {
                 throw new IllegalStateException(
-                        "the static field "
-                                .concat(key)
-                                .concat(" cannot be sent to a worker, and its initializer failed in the sandbox: ")
-                                .concat(String.valueOf(e.getCause())),
+                        "the static field " + key + " cannot be sent to a worker, and its initializer failed in the sandbox: " + e.getCause(),
                         e.getCause());
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(key, e);

@@ -48,10 +48,7 @@ final class ReportingEnvironment extends AbstractMap<String, String> {
         }
         for (Map.Entry<String, String> each : sent.entrySet()) {
             if (!each.getValue().equals(System.getenv(each.getKey()))) {
-                loader.warnings()
-                        .accept(ProgramEnvironment.NOT_APPLIED
-                                .concat("environment variable ")
-                                .concat(each.getKey()));
+                loader.warnings().accept(ProgramEnvironment.NOT_APPLIED + "environment variable " + each.getKey());
             }
         }
     }
@@ -84,7 +81,8 @@ final class ReportingEnvironment extends AbstractMap<String, String> {
                 .walk(frames -> frames.<Class<?>>map(StackFrame::getDeclaringClass)
                         .filter(caller -> !INTERMEDIARIES.contains(caller.getPackageName()))
                         .findFirst())
-                .filter(caller -> caller.getClassLoader() == loader && loader.guard().isOfProgram(caller))
+                .filter(caller ->
+                        caller.getClassLoader() == loader && loader.guard().isOfProgram(caller))
                 .isPresent();
     }
 }

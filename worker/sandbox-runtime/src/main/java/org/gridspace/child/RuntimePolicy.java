@@ -57,9 +57,8 @@ final class RuntimePolicy extends Policy {
         rights.add(new SerializablePermission("enableSubstitution"));
         rights.add(new SerializablePermission("serialFilter"));
         for (String hidden : HIDDEN) {
-            rights.add(new RuntimePermission("accessClassInPackage.".concat(hidden)));
-            rights.add(
-                    new RuntimePermission("accessClassInPackage.".concat(hidden).concat(".*")));
+            rights.add(new RuntimePermission("accessClassInPackage." + hidden));
+            rights.add(new RuntimePermission("accessClassInPackage." + hidden + ".*"));
         }
         rights.setReadOnly();
         return rights;

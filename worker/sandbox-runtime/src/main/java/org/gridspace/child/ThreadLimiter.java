@@ -35,11 +35,7 @@ final class ThreadLimiter {
         if (!isBelowLimit()) {
             System.gc(); // Collects unreachable threads that were never started.
             if (!isBelowLimit()) {
-                throw new LimitReached(
-                        "threads",
-                        "the policy limits a job to "
-                                .concat(Integer.toString(maxThreads - 1))
-                                .concat(" threads"));
+                throw new LimitReached("threads", "the policy limits a job to " + (maxThreads - 1) + " threads");
             }
         }
         return threads.add(new WeakReference<>(thread));

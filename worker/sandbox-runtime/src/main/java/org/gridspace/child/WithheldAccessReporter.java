@@ -25,7 +25,7 @@ final class WithheldAccessReporter {
         this.warnings = warnings;
         boolean hasSealedEntry = false;
         for (URL entry : program) {
-            hasSealedEntry |= entry.getPath().endsWith("/".concat(ClassPathEntry.SEALED));
+            hasSealedEntry |= entry.getPath().endsWith("/" + ClassPathEntry.SEALED);
         }
         isTrusted = hasSealedEntry;
         trustedOnly = isTrusted ? WithheldNames.NONE : names(code, WithheldNames.TRUSTED_RESOURCES);
@@ -60,19 +60,18 @@ final class WithheldAccessReporter {
                     "the resource \"",
                     name,
                     "\" from this untrusted worker, because it is not known to be free of settings and credentials."
-                            .concat(TRUST_OR)
-                            .concat(resourceOption(name)));
+                            + TRUST_OR + resourceOption(name));
         } else if (!isFound && unsent.containsPath(name)) {
             report(
                     "the resource \"",
                     name,
                     "\" from all workers, because it is hidden or not part of the program. To send it to every worker, use the job option "
-                            .concat(resourceOption(name)));
+                            + resourceOption(name));
         }
     }
 
     private static String resourceOption(String resource) {
-        return "resource(\"".concat(resource).concat("\", bytes)");
+        return "resource(\"" + resource + "\", bytes)";
     }
 
     /** Reports that a task has read a withheld system property. */
@@ -80,12 +79,8 @@ final class WithheldAccessReporter {
         report(
                 "the system property \"",
                 name,
-                "\" from this untrusted worker, because the property looks like a credential"
-                        .concat(" or its name does not appear in the task's own code.")
-                        .concat(TRUST_OR)
-                        .concat("property(\"")
-                        .concat(name)
-                        .concat("\")"));
+                "\" from this untrusted worker, because the property looks like a credential or its name does not appear in the task's own code."
+                        + TRUST_OR + "property(\"" + name + "\")");
     }
 
     /** Reports that a task has read an environment variable that only its program has. */
@@ -93,12 +88,10 @@ final class WithheldAccessReporter {
         report(
                 "the environment variable \"",
                 name,
-                "\" from the sandbox. To send it to every worker, use the job option env(\""
-                        .concat(name)
-                        .concat("\")"));
+                "\" from the sandbox. To send it to every worker, use the job option env(\"" + name + "\")");
     }
 
     private void report(String kind, String name, String rest) {
-        warnings.accept(WithheldNames.NOTICE.concat(kind).concat(name).concat(rest));
+        warnings.accept(WithheldNames.NOTICE + kind + name + rest);
     }
 }

@@ -20,15 +20,14 @@ public final class EmptyObjectFactory {
         if (!HeapObject.class.isAssignableFrom(type) || !Woven.class.isAssignableFrom(type)) {
             throw new IllegalArgumentException(
                     "cannot create a shared object, because its class was not woven (prepared for sharing): "
-                            .concat(type.getName())
-                            .concat("; use `gridspace run`, the Java agent or the Maven plugin"));
+                            + type.getName() + "; use `gridspace run`, the Java agent or the Maven plugin");
         }
         try {
             Constructor<?> hollow = type.getDeclaredConstructor(Hollow.class);
             hollow.setAccessible(true);
             return (HeapObject) hollow.newInstance(Hollow.OBJECT);
         } catch (ReflectiveOperationException | LinkageError e) { // the class may fail to initialize in this process
-            throw new IllegalArgumentException("cannot create an instance of ".concat(type.getName()), e);
+            throw new IllegalArgumentException("cannot create an instance of " + type.getName(), e);
         }
     }
 
@@ -41,7 +40,7 @@ public final class EmptyObjectFactory {
     public static @Nullable Object[] array(Class<?> type, int length) {
         Class<?> element = type.getComponentType();
         if (element == null || element.isPrimitive()) {
-            throw new IllegalArgumentException("not a reference array type: ".concat(type.getName()));
+            throw new IllegalArgumentException("not a reference array type: " + type.getName());
         }
         return (Object[]) Array.newInstance(element, length);
     }

@@ -38,7 +38,7 @@ public final class GeneratorCopies implements ReadHooks {
         private boolean wrapsReseeded;
 
         Watched(Object generator, String where, Set<Object> reseeded) {
-            this.what = generator.getClass().getName().concat(where);
+            this.what = generator.getClass().getName() + where;
             this.reseeded = reseeded;
             this.snapshot = GraphSnapshot.of(generator, this);
         }
@@ -136,9 +136,7 @@ public final class GeneratorCopies implements ReadHooks {
     public void reportDraws(Consumer<String> warnings) {
         for (Watched each : watched) {
             if (each.hasRepeated()) {
-                warnings.accept(WARNING.concat("tasks draw from copies of one ")
-                        .concat(each.what)
-                        .concat(REMEDY));
+                warnings.accept(WARNING + "tasks draw from copies of one " + each.what + REMEDY);
                 return;
             }
         }

@@ -125,8 +125,7 @@ public final class LargeValueCopyCache {
         try {
             return new LargeValueCopy(inputs.path(input), loader, scope, hooks);
         } catch (ClassNotFoundException e) {
-            var problem = new InvalidObjectException(
-                    "a captured value needs a missing class: ".concat(String.valueOf(e.getMessage())));
+            var problem = new InvalidObjectException("a captured value needs a missing class: " + e.getMessage());
             problem.initCause(e);
             throw problem;
         }

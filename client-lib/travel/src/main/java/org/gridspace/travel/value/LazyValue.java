@@ -46,7 +46,7 @@ public final class LazyValue<T extends @Nullable Object> implements Supplier<T>,
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            throw new IllegalStateException("the factory of a per-process value failed: ".concat(e.toString()), e);
+            throw new IllegalStateException("the factory of a per-process value failed: " + e, e);
         }
     }
 

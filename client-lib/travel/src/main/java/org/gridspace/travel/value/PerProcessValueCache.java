@@ -98,7 +98,7 @@ public final class PerProcessValueCache implements ReadHooks {
                 return value;
             } catch (IOException | ClassNotFoundException e) {
                 throw new IllegalStateException(
-                        "cannot deserialize a broadcast or per-process value: ".concat(e.toString()), e);
+                        "cannot deserialize a broadcast or per-process value: " + e, e);
             }
         }
     }

@@ -190,7 +190,7 @@ final class PipeHeap implements HeapPort {
         try {
             return port.write(value);
         } catch (Exception | StackOverflowError e) { // Serialization runs the job's code, which may throw anything.
-            throw new IllegalArgumentException("cannot serialize a shared value: ".concat(String.valueOf(e)), e);
+            throw new IllegalArgumentException("cannot serialize a shared value: " + e, e);
         }
     }
 
@@ -200,7 +200,7 @@ final class PipeHeap implements HeapPort {
             boolean isOfJob = heap.high() == port.jobHigh() && heap.low() == port.jobLow();
             return port.seal(serialized, value, isOfJob ? TaskDataKey.SHARED_OBJECT : TaskDataKey.NAMED_OBJECT, 0);
         } catch (Exception | StackOverflowError e) { // Serialization runs the job's code, which may throw anything.
-            throw new IllegalArgumentException("cannot serialize a shared value: ".concat(String.valueOf(e)), e);
+            throw new IllegalArgumentException("cannot serialize a shared value: " + e, e);
         }
     }
 
@@ -221,18 +221,17 @@ final class PipeHeap implements HeapPort {
      */
     private static String reason(Throwable problem) {
         if (problem instanceof UntrustedDataException) {
-            return "a shared value was refused: ".concat(String.valueOf(problem.getMessage()));
+            return "a shared value was refused: " + problem.getMessage();
         }
         if (problem instanceof ClassNotFoundException) {
-            return "the task's code does not include the class "
-                    .concat(String.valueOf(problem.getMessage()))
-                    .concat("; refer to the class in the task, or share an instance of it before submitting the task");
+            return "the task's code does not include the class " + problem.getMessage()
+                    + "; refer to the class in the task, or share an instance of it before submitting the task";
         }
         boolean isLambda =
                 problem instanceof InvalidObjectException && problem.getCause() instanceof ReflectiveOperationException;
         return isLambda
                 ? "the task's code does not include the shared lambda; share it before submitting the"
                         + " task, or share an instance of a class that the task refers to"
-                : "cannot deserialize a shared value: ".concat(String.valueOf(problem));
+                : "cannot deserialize a shared value: " + problem;
     }
 }
