@@ -83,6 +83,11 @@ class SharedObjectsIT {
     }
 
     @Test
+    void lambda_thatATaskStoresInASharedField_canBeCalledElsewhere() throws ReflectiveOperationException {
+        assertThat(asTasks("SharedLambda", () -> Grid.local(1))).isEqualTo("12 42");
+    }
+
+    @Test
     void tasksThatLookAtFlags_moreThanThereAreSlots_areAllBegun() throws ReflectiveOperationException {
         assertThat(asTasks("Flags", () -> Grid.local(1))).isEqualTo(asThreads("Flags"));
     }

@@ -1,32 +1,26 @@
 package org.gridspace.child;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.NotSerializableException;
 import java.io.ObjectInputStream;
-import java.io.ObjectOutputStream;
+import org.gridspace.code.stored.SharedValueFormat;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.travel.LoaderObjectInputStream;
 import org.gridspace.travel.ResultHeader;
-import org.gridspace.travel.ValueOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes shared values in their stored form: Java serialization if the value supports it, and otherwise an
- * object graph. Also reads the results of subtasks. Must be called with the job's permissions. Stateless.
+ * Reads and writes shared values in the {@link SharedValueFormat}. Also reads the results of subtasks. Must be called
+ * with the job's permissions, with which Java serialization then runs. Stateless.
  */
 final class SharedValueSerializer {
     private SharedValueSerializer() {}
 
     static byte[] write(Object object) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ObjectOutputStream out = new ValueOutputStream(bytes)) {
-            out.writeObject(object);
-        } catch (NotSerializableException e) {
-            return Privileged.callIo(() -> ObjectGraph.write(object, ResultWriteHooks.TASK));
-        }
-        return bytes.toByteArray();
+        byte[] serialized = SharedValueFormat.tryJavaSerialization(object);
+        return serialized != null
+                ? serialized
+                : Privileged.callIo(() -> ObjectGraph.write(object, ResultWriteHooks.TASK));
     }
 
     static @Nullable Object read(byte[] bytes, JobClassLoader program) throws IOException, ClassNotFoundException {

@@ -29,12 +29,21 @@ public final class SharedValueFormat {
      * @throws org.gridspace.graph.CannotTravel if the value contains an object that cannot be used in another process
      */
     public static byte[] write(Object value) throws IOException {
+        byte[] serialized = tryJavaSerialization(value);
+        if (serialized != null) {
+            return serialized;
+        }
+        ObjectGraph.requireSupported();
+        return ObjectGraph.write(value, WriteHooks.PLAIN);
+    }
+
+    /** Returns a value in Java serialization, or null if it must be stored as an object graph. */
+    public static byte @Nullable [] tryJavaSerialization(Object value) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var out = new WithoutLambdas(bytes)) {
             out.writeObject(value);
         } catch (NotSerializableException e) {
-            ObjectGraph.requireSupported();
-            return ObjectGraph.write(value, WriteHooks.PLAIN);
+            return null;
         }
         return bytes.toByteArray();
     }
