@@ -232,6 +232,13 @@ class ClassPathSplitterTest {
     }
 
     @Test
+    void token_inTheRunningTextOfAResource_isNotOpen() throws Exception {
+        assertThat(isOpen("notes.txt", "see the map", "com/acme/Main")).isTrue();
+        assertThat(isOpen("notes.txt", "see AIzaMOCKMOCKMOCKMOCKMOCKMOCKMOCKMOCKMOC", "com/acme/Main"))
+                .isFalse();
+    }
+
+    @Test
     void link_withAHarmlessName_isJudgedByItsTarget() throws Exception {
         create("classes/Main.class", "elsewhere/prod.env", "elsewhere/secrets/a.txt", "elsewhere/b.txt");
         Path classes = folder.resolve("classes");
