@@ -7,6 +7,8 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.nio.ByteOrder;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.AbstractList;
 import java.util.AbstractMap;
@@ -25,16 +27,29 @@ import org.jspecify.annotations.Nullable;
  * Tests whether no field of a value, or of the objects in it, can change. Transient fields and stored hash codes count
  * as caches. A value that is too large to examine counts as mutable. Confined to one thread.
  */
-final class Immutability {
+public final class Immutability {
     private static final int MAX_DEPTH = 10;
     private static final int MAX_STEPS = 100_000;
 
-    private static final Set<Class<?>> OF_JDK = Set.of(
-            Object.class,
-            ByteOrder.class,
+    /**
+     * The guards against untrusted data rely on this list. A class whose methods reach files or the network, such as
+     * {@code File} or {@code URL}, does not belong in it.
+     */
+    private static final Set<Class<?>> VALUE_CLASSES = Set.of(
+            String.class,
+            Boolean.class,
+            Character.class,
+            Byte.class,
+            Short.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            Class.class,
             BigDecimal.class,
             BigInteger.class,
-            MathContext.class,
+            Duration.class,
+            Instant.class,
             Locale.class,
             Pattern.class,
             UUID.class);
@@ -56,6 +71,11 @@ final class Immutability {
     /** @param code if not null, a private field that only constructors assign counts as final */
     static boolean of(@Nullable Object value, @Nullable AllowedClasses code) {
         return new Immutability(code).test(value, 0);
+    }
+
+    /** Returns whether a class is one of the JDK's value classes that count as immutable for every purpose. */
+    public static boolean isValueClass(Class<?> type) {
+        return VALUE_CLASSES.contains(type);
     }
 
     private static List<Field> state(Class<?> type) {
@@ -119,7 +139,10 @@ final class Immutability {
                     ? testAll(map.keySet(), depth) && testAll(map.values(), depth)
                     : value instanceof Collection<?> elements && testAll(elements, depth);
         }
-        return OF_JDK.contains(type)
+        return isValueClass(type)
+                || type == Object.class
+                || type == ByteOrder.class
+                || type == MathContext.class
                 || name.startsWith("java.util.Optional")
                 || name.startsWith("java.time.") && type != DateTimeFormatterBuilder.class;
     }

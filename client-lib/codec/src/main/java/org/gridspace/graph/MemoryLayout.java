@@ -25,26 +25,13 @@ final class MemoryLayout {
         }
     };
 
-    /** Types that are immutable apart from internal caches, or are sent by name. */
+    /** Types besides the value classes that are immutable apart from internal caches, or are sent by name. */
     private static final String[] CONSTANT_TYPES = {
-        "java.lang.String",
-        "java.lang.Boolean",
-        "java.lang.Character",
-        "java.lang.Byte",
-        "java.lang.Short",
-        "java.lang.Integer",
-        "java.lang.Long",
-        "java.lang.Float",
-        "java.lang.Double",
-        "java.lang.Enum",
-        "java.lang.Class",
         "java.lang.StackTraceElement",
         "java.lang.invoke.MethodType",
         "java.lang.ref.ReferenceQueue",
         "java.lang.reflect.AccessibleObject",
         "java.io.File",
-        "java.math.BigDecimal",
-        "java.math.BigInteger",
         "java.net.InetAddress",
         "java.net.URI",
         "java.net.URL",
@@ -55,10 +42,7 @@ final class MemoryLayout {
         "java.time.chrono.Chronology",
         "java.time.format.DateTimeFormatter",
         "java.util.Currency",
-        "java.util.Locale",
         "java.util.ServiceLoader",
-        "java.util.UUID",
-        "java.util.regex.Pattern",
         "org.gridspace.code.PublishedValue",
         "org.gridspace.travel.value.ProcessValue"
     };
@@ -173,19 +157,14 @@ final class MemoryLayout {
     }
 
     private static boolean isConstant(Class<?> type) {
+        boolean includesSubtypes = ClassLayout.isJdk(type);
         for (String name : CONSTANT_TYPES) {
-            if (type.getName().equals(name)) {
+            if (includesSubtypes ? UnsendableTypes.isA(type, name) : type.getName().equals(name)) {
                 return true;
             }
         }
-        if (ClassLayout.isJdk(type)) {
-            for (String name : CONSTANT_TYPES) {
-                if (UnsendableTypes.isA(type, name)) {
-                    return true;
-                }
-            }
-        }
-        return Enum.class.isAssignableFrom(type)
+        return Immutability.isValueClass(type)
+                || Enum.class.isAssignableFrom(type)
                 || type.getPackageName().equals("java.time")
                 || Loggers.face(type) != null;
     }

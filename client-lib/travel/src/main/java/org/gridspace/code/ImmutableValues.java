@@ -2,39 +2,17 @@ package org.gridspace.code;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Set;
-import java.util.UUID;
-import java.util.regex.Pattern;
 import org.gridspace.graph.GraphSnapshot;
+import org.gridspace.graph.Immutability;
 import org.gridspace.graph.WriteHooks;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes values that cannot change, so that a static field that holds one is serialized only once. Stateless. */
 final class ImmutableValues {
-    private static final Set<Class<?>> IMMUTABLE_CLASSES = Set.of(
-            Boolean.class,
-            Character.class,
-            Byte.class,
-            Short.class,
-            Integer.class,
-            Long.class,
-            Float.class,
-            Double.class,
-            BigInteger.class,
-            BigDecimal.class,
-            UUID.class,
-            Instant.class,
-            Duration.class,
-            Pattern.class,
-            Class.class);
-
     private static final Set<String> LOGGERS = Set.of(
             "org.slf4j.Logger",
             "org.apache.logging.log4j.Logger",
@@ -76,6 +54,6 @@ final class ImmutableValues {
 
     /** Returns whether a type is one of the JDK's immutable value classes, or a logger. */
     static boolean isImmutableType(Class<?> type) {
-        return IMMUTABLE_CLASSES.contains(type) || IS_LOGGER.get(type);
+        return Immutability.isValueClass(type) || IS_LOGGER.get(type);
     }
 }
