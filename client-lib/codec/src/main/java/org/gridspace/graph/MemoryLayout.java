@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -58,9 +57,6 @@ final class MemoryLayout {
             "asList",
             "asMap",
             "entries");
-
-    /** Parts of the names of {@code long} fields that typically hold the address of native memory. */
-    private static final String[] ADDRESSES = {"address", "handle", "native", "peer", "pointer", "ptr"};
 
     enum Kind {
         /** Has no state that can change and is copied. */
@@ -198,17 +194,9 @@ final class MemoryLayout {
     }
 
     private static boolean isAddress(SerializedField field) {
-        if (field.declaredType() != long.class
-                || ClassLayout.isJdk(field.owner())
-                || field.owner().isRecord()) {
-            return false;
-        }
-        String name = field.name().toLowerCase(Locale.ROOT);
-        for (String part : ADDRESSES) {
-            if (name.endsWith(part)) {
-                return true;
-            }
-        }
-        return false;
+        return field.declaredType() == long.class
+                && field.isNamedLikeAddress()
+                && !ClassLayout.isJdk(field.owner())
+                && !field.owner().isRecord();
     }
 }

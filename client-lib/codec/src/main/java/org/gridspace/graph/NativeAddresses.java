@@ -20,7 +20,8 @@ final class NativeAddresses {
             "create it where it is used, and send its contents as an array or a ByteBuffer" + OR_KRYO;
 
     private static final Set<String> WORDS =
-            Set.of("addresses", "addrs", "handle", "handles", "native", "peer", "pointer", "pointers", "ptrs");
+            Set.of("addresses", "addrs", "handles", "native", "peer", "pointers", "ptrs");
+    private static final List<String> ENDINGS = List.of("addr", "address", "handle", "pointer", "ptr");
     private static final Set<String> RELEASING = Set.of("deallocate", "dispose", "finalize", "free", "release");
     private static final int MAX_CALL_DEPTH = 3;
 
@@ -69,14 +70,23 @@ final class NativeAddresses {
         for (int end = 1; end <= field.length(); end++) {
             if (end == field.length() || !Character.isLowerCase(field.charAt(end))) {
                 int first = Character.isLetter(field.charAt(start)) ? start : start + 1;
-                String word = field.substring(first, end).toLowerCase(Locale.ROOT);
-                if (WORDS.contains(word) || word.endsWith("ptr") || word.endsWith("addr") || word.endsWith("address")) {
+                if (isWordForAddress(field.substring(first, end))) {
                     return true;
                 }
                 start = end;
             }
         }
-        return false;
+        return isWordForAddress(field); // for a name in capitals
+    }
+
+    private static boolean isWordForAddress(String word) {
+        String lower = word.toLowerCase(Locale.ROOT);
+        for (String ending : ENDINGS) {
+            if (lower.endsWith(ending)) {
+                return true;
+            }
+        }
+        return WORDS.contains(lower);
     }
 
     /** Returns a field of the object that holds an address, or null if there is none. */

@@ -34,6 +34,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GraphSnapshotTest {
     private record Holder(Object value) {}
 
+    private static final class Region {
+        transient long baseAddr;
+    }
+
+    private static final class Device {
+        transient long nativehandle;
+    }
+
     private static final class Native {
         private transient long handle;
 
@@ -155,6 +163,12 @@ class GraphSnapshotTest {
 
         assertThat(object.next()).isOne();
         assertThat(GraphSnapshot.of(List.of(object), Scope.ALL).isComplete()).isFalse();
+    }
+
+    @Test
+    void isComplete_addressWithAnAbbreviatedOrJoinedName_isFalse() {
+        assertThat(List.of(new Region(), new Device()))
+                .noneMatch(value -> GraphSnapshot.of(value, Scope.ALL).isComplete());
     }
 
     @Test
