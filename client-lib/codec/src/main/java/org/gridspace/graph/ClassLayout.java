@@ -17,7 +17,7 @@ import sun.reflect.ReflectionFactory;
  * Describes how the instances of a class are serialized: the {@link SerializationKind}, the fields, the constructor and
  * the serialization methods. Immutable.
  */
-final class ClassLayout {
+public final class ClassLayout {
     private static final ClassValue<ClassLayout> LAYOUTS = new ClassValue<>() {
         @Override
         protected ClassLayout computeValue(Class<?> type) {
@@ -89,7 +89,8 @@ final class ClassLayout {
         return HOOK_SKIPPING_LAYOUTS.get(type);
     }
 
-    static boolean isJdk(Class<?> type) {
+    /** Returns whether a class belongs to the JDK, including the modules of the platform loader such as {@code java.sql}. */
+    public static boolean isJdk(Class<?> type) {
         return IS_JDK.get(type);
     }
 

@@ -126,12 +126,8 @@ final class UnsendableTypes {
         String advice = advice(object.getClass());
         boolean canBeSent = (advice != null && advice.isEmpty())
                 || (object instanceof CountDownLatch latch && latch.getCount() == 0)
-                || (object instanceof Future<?> future && future.isDone() && isJdkClass(object.getClass()));
+                || (object instanceof Future<?> future && future.isDone() && ClassLayout.isJdk(object.getClass()));
         return canBeSent ? null : advice;
-    }
-
-    private static boolean isJdkClass(Class<?> type) {
-        return type.getClassLoader() == null;
     }
 
     /** Returns whether a class is, extends or implements the type with the given name. */

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.gridspace.graph.ClassLayout;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.WriteHooks;
@@ -44,8 +45,7 @@ final class SelfResolvingObjects {
         return Stream.iterate(
                 type,
                 each -> each != null
-                        && each.getClassLoader() != null
-                        && each.getClassLoader() != ClassLoader.getPlatformClassLoader(),
+                        && !ClassLayout.isJdk(each),
                 Class::getSuperclass);
     }
 

@@ -45,7 +45,9 @@ public final class LibrarySetting {
 
     /** Returns the advice for a project whose static fields are not sent. */
     public static String remedy(String project) {
-        return "If it is your code, start Java with -D" + PROGRAM_PACKAGES + "=" + project + ". If it is a library, configure it inside the task; -D" + LIBRARY_PACKAGES + "=" + project + " turns this warning off";
+        return "If it is your code, start Java with -D" + PROGRAM_PACKAGES + "=" + project
+                + ". If it is a library, configure it inside the task; -D" + LIBRARY_PACKAGES + "=" + project
+                + " turns this warning off";
     }
 
     /**
@@ -81,7 +83,9 @@ public final class LibrarySetting {
         if (actual == null || actual.equals(expected)) {
             return null;
         }
-        return WARNING + String.join(".", List.of(parts).subList(1, parts.length)) + "` of " + parts[0] + ", which is different on the worker, because Gridspace takes " + project + " for a library. " + remedy(project);
+        return WARNING + String.join(".", List.of(parts).subList(1, parts.length)) + "` of " + parts[0]
+                + ", which is different on the worker, because Gridspace takes " + project + " for a library. "
+                + remedy(project);
     }
 
     /**
@@ -112,6 +116,7 @@ public final class LibrarySetting {
                 || value instanceof Map;
     }
 
+    /** Narrower than {@code ClassLayout.isJdk}, and must stay so, because different releases compare their hashes. */
     private static boolean isJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getName().startsWith("java.");
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.TreeMap;
+import org.gridspace.graph.ClassLayout;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.WriteHooks;
 
@@ -92,8 +93,7 @@ public final class ProgramEnvironment {
         }
         int count = 0;
         for (Provider provider : hasProviders ? Security.getProviders() : new Provider[0]) {
-            if (provider.getClass().getClassLoader() != null
-                    && provider.getClass().getClassLoader() != ClassLoader.getPlatformClassLoader()) {
+            if (!ClassLayout.isJdk(provider.getClass())) {
                 all.put(
                         "provider." + (char) ('a' + count++),
                         provider.getClass().getName());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.gridspace.graph.ClassLayout;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Handle;
@@ -121,7 +122,7 @@ final class BytecodeInspector {
         Set<String> owners = new HashSet<>();
         List<MethodNode> methods = new ArrayList<>();
         Class<?> each = type;
-        for (; !JdkResultClasses.isJdk(each); each = each.getSuperclass()) {
+        for (; !ClassLayout.isJdk(each); each = each.getSuperclass()) {
             ClassNode node = parse(each);
             if (node == null) {
                 return null;

@@ -2,6 +2,7 @@ package org.gridspace.travel.allow;
 
 import java.util.Set;
 import java.util.function.Predicate;
+import org.gridspace.graph.ClassLayout;
 
 /**
  * Tests whether the deserialization methods of a class may run on untrusted data. This is allowed for the program's own
@@ -46,7 +47,7 @@ public final class DeserializationHookPolicy implements Predicate<Class<?>> {
 
     @Override
     public boolean test(Class<?> type) {
-        return accepted.matches(type) || !JdkResultClasses.isJdk(type) && (isTaskValue(type) || program.test(type));
+        return accepted.matches(type) || !ClassLayout.isJdk(type) && (isTaskValue(type) || program.test(type));
     }
 
     boolean isAccepted(Class<?> type) {

@@ -56,11 +56,6 @@ final class JdkResultClasses {
 
     private JdkResultClasses() {}
 
-    static boolean isJdk(Class<?> type) {
-        ClassLoader loader = type.getClassLoader();
-        return loader == null || loader == ClassLoader.getPlatformClassLoader();
-    }
-
     /** Returns whether a JDK class is a value that Java serialization can read safely. */
     static boolean isSerializableValue(Class<?> type) {
         return SafeJdkClasses.isData(type) || Permission.class.isAssignableFrom(type); // part of some exceptions

@@ -5,6 +5,7 @@ import java.lang.reflect.Modifier;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.gridspace.graph.AllowedClasses;
+import org.gridspace.graph.ClassLayout;
 import org.gridspace.graph.SkippedHooks;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,7 @@ public final class ResultAllowList implements AllowedClasses {
             return true;
         }
         boolean isAllowed =
-                JdkResultClasses.isJdk(type) ? JdkResultClasses.allowsInstances(type) || isAccepted(type) : admit(type);
+                ClassLayout.isJdk(type) ? JdkResultClasses.allowsInstances(type) || isAccepted(type) : admit(type);
         if (isAllowed) {
             skipped.onUntrustedClass(type);
             allowed.add(type);
@@ -84,7 +85,7 @@ public final class ResultAllowList implements AllowedClasses {
 
     @Override
     public boolean allowsLiteral(Class<?> type) {
-        return JdkResultClasses.isJdk(type)
+        return ClassLayout.isJdk(type)
                 || type.isInterface()
                 || allowed.contains(type)
                 || hooks.test(type)
@@ -122,7 +123,7 @@ public final class ResultAllowList implements AllowedClasses {
     private synchronized boolean allowsLambdas(Class<?> home, Class<?> functionalInterface) {
         if (isAccepted(home)) {
             return true;
-        } else if (JdkResultClasses.isJdk(home)) {
+        } else if (ClassLayout.isJdk(home)) {
             return JdkResultClasses.allowsLambdas(home);
         }
         return !hooks.test(home) && !isInfrastructure(home) && closure.containsLambda(home, functionalInterface);

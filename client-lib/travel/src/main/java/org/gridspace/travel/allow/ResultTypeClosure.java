@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.gridspace.graph.ClassLayout;
 import org.gridspace.graph.DeclaredFields;
 
 /**
@@ -90,7 +91,7 @@ final class ResultTypeClosure {
 
     /** Adds a class that is allowed for another reason. */
     void add(Class<?> type) {
-        for (Class<?> each = type; each != null && !JdkResultClasses.isJdk(each); each = each.getSuperclass()) {
+        for (Class<?> each = type; each != null && !ClassLayout.isJdk(each); each = each.getSuperclass()) {
             if (members.add(each)) {
                 jars.add(jarOf(each));
                 unexpanded.addFirst(each);
@@ -104,7 +105,7 @@ final class ResultTypeClosure {
 
     private boolean isDeclaredFor(Class<?> type, String jar) {
         Set<String> declarers = declared.get(type);
-        if (declarers != null && (JdkResultClasses.isJdk(type) ? declarers : jars).contains(jar)) {
+        if (declarers != null && (ClassLayout.isJdk(type) ? declarers : jars).contains(jar)) {
             return true;
         }
         for (Class<?> face : type.getInterfaces()) {

@@ -6,6 +6,7 @@ import java.io.ObjectStreamException;
 import java.security.AccessController;
 import java.security.PrivilegedAction;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.graph.ClassLayout;
 import org.gridspace.graph.RefusedClassException;
 import org.gridspace.graph.SerialObjectInspector;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +93,7 @@ public final class SerialStreamFilter implements ObjectInputFilter {
         } else if (type.isPrimitive() || type.isInterface()) {
             return null;
         }
-        boolean isJdk = JdkResultClasses.isJdk(type);
+        boolean isJdk = ClassLayout.isJdk(type);
         if (!allowed.allowsHooks(type)
                 && !(isJdk ? JdkResultClasses.isSerializableValue(type) : allowed.isNamed(type))) {
             return RefusedClassException.notAllowed(type);
