@@ -18,34 +18,18 @@ import sun.reflect.ReflectionFactory;
  * the serialization methods. Immutable.
  */
 public final class ClassLayout {
-    private static final ClassValue<ClassLayout> LAYOUTS = new ClassValue<>() {
-        @Override
-        protected ClassLayout computeValue(Class<?> type) {
-            return new ClassLayout(type, true, false);
-        }
-    };
-    private static final ClassValue<ClassLayout> FIELDS_ONLY_LAYOUTS = new ClassValue<>() {
-        @Override
-        protected ClassLayout computeValue(Class<?> type) {
-            return new ClassLayout(type, false, false);
-        }
-    };
+    private static final ClassValue<ClassLayout> LAYOUTS = new ClassCache<>(type -> new ClassLayout(type, true, false));
+    private static final ClassValue<ClassLayout> FIELDS_ONLY_LAYOUTS =
+            new ClassCache<>(type -> new ClassLayout(type, false, false));
 
-    private static final ClassValue<ClassLayout> HOOK_SKIPPING_LAYOUTS = new ClassValue<>() {
-        @Override
-        protected ClassLayout computeValue(Class<?> type) {
-            return new ClassLayout(type, true, true);
-        }
-    };
+    private static final ClassValue<ClassLayout> HOOK_SKIPPING_LAYOUTS =
+            new ClassCache<>(type -> new ClassLayout(type, true, true));
 
     /** Cached, because a security manager checks a permission for each access to a class loader. */
-    private static final ClassValue<Boolean> IS_JDK = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            ClassLoader loader = type.getClassLoader();
-            return loader == null || loader == ClassLoader.getPlatformClassLoader();
-        }
-    };
+    private static final ClassValue<Boolean> IS_JDK = new ClassCache<>(type -> {
+        ClassLoader loader = type.getClassLoader();
+        return loader == null || loader == ClassLoader.getPlatformClassLoader();
+    });
 
     private final Class<?> type;
     private final boolean skipsHooks;

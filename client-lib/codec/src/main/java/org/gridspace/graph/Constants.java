@@ -11,12 +11,7 @@ import org.jspecify.annotations.Nullable;
  * identity, so they are sent as the name of their field. Stateless.
  */
 final class Constants {
-    private static final ClassValue<Field[]> FIELDS = new ClassValue<>() {
-        @Override
-        protected Field[] computeValue(Class<?> type) {
-            return fields(type);
-        }
-    };
+    private static final ClassValue<Field[]> FIELDS = new ClassCache<>(Constants::fields);
 
     private Constants() {}
 

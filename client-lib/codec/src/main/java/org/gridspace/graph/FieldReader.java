@@ -11,12 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a field of any class, including the fields of lambdas and of the JDK. Thread-safe. */
 public final class FieldReader {
-    private static final ClassValue<Fields> FIELDS = new ClassValue<>() {
-        @Override
-        protected Fields computeValue(Class<?> type) {
-            return new Fields(type);
-        }
-    };
+    private static final ClassValue<Fields> FIELDS = new ClassCache<>(Fields::new);
 
     private final Field field;
     private final boolean isAccessible;

@@ -24,12 +24,7 @@ final class HookSkipper {
             Set.of("readObject", "readObjectNoData", "readResolve", "readExternal", "writeObject", "writeReplace");
 
     /** The classes outside the JDK that declare the hooks of a class. */
-    private static final ClassValue<List<Class<?>>> HOOK_OWNERS = new ClassValue<>() {
-        @Override
-        protected List<Class<?>> computeValue(Class<?> type) {
-            return hookOwners(type);
-        }
-    };
+    private static final ClassValue<List<Class<?>>> HOOK_OWNERS = new ClassCache<>(HookSkipper::hookOwners);
 
     private final Predicate<Class<?>> allowsHooks;
 

@@ -54,12 +54,7 @@ public final class Immutability {
             Pattern.class,
             UUID.class);
 
-    private static final ClassValue<List<Field>> STATE = new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> type) {
-            return state(type);
-        }
-    };
+    private static final ClassValue<List<Field>> STATE = new ClassCache<>(Immutability::state);
 
     private final @Nullable AllowedClasses code;
     private int steps;

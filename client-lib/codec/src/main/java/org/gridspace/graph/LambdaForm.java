@@ -23,12 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LambdaForm extends StandIn {
     /** Lambda factories for each capturing class, keyed by everything except the captured values. */
-    private static final ClassValue<Map<String, MethodHandle>> FACTORIES = new ClassValue<>() {
-        @Override
-        protected Map<String, MethodHandle> computeValue(Class<?> type) {
-            return new ConcurrentHashMap<>();
-        }
-    };
+    private static final ClassValue<Map<String, MethodHandle>> FACTORIES =
+            new ClassCache<>(type -> new ConcurrentHashMap<>());
 
     private final Class<?> home;
     private final Class<?>[] faces;

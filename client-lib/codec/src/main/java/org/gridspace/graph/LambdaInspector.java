@@ -13,12 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Inspects lambdas, whether or not they are serializable. Stateless. */
 public final class LambdaInspector {
-    private static final ClassValue<LambdaTarget> ORIGINS = new ClassValue<>() {
-        @Override
-        protected LambdaTarget computeValue(Class<?> type) {
-            return LambdaTarget.of(type);
-        }
-    };
+    private static final ClassValue<LambdaTarget> ORIGINS = new ClassCache<>(LambdaTarget::of);
 
     private LambdaInspector() {}
 

@@ -17,12 +17,7 @@ import java.util.concurrent.Future;
  * Immutable.
  */
 final class MemoryLayout {
-    private static final ClassValue<MemoryLayout> LAYOUTS = new ClassValue<>() {
-        @Override
-        protected MemoryLayout computeValue(Class<?> type) {
-            return new MemoryLayout(type);
-        }
-    };
+    private static final ClassValue<MemoryLayout> LAYOUTS = new ClassCache<>(MemoryLayout::new);
 
     /** Types besides the value classes that are immutable apart from internal caches, or are sent by name. */
     private static final String[] CONSTANT_TYPES = {
@@ -155,7 +150,9 @@ final class MemoryLayout {
     private static boolean isConstant(Class<?> type) {
         boolean includesSubtypes = ClassLayout.isJdk(type);
         for (String name : CONSTANT_TYPES) {
-            if (includesSubtypes ? UnsendableTypes.isA(type, name) : type.getName().equals(name)) {
+            if (includesSubtypes
+                    ? UnsendableTypes.isA(type, name)
+                    : type.getName().equals(name)) {
                 return true;
             }
         }

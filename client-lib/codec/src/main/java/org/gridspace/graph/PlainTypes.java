@@ -6,16 +6,13 @@ package org.gridspace.graph;
  * address. Stateless.
  */
 final class PlainTypes {
-    private static final ClassValue<Boolean> IS_PLAIN = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            try {
-                return isPlain(type);
-            } catch (LinkageError e) {
-                return false; // the class refers to a missing one
-            }
+    private static final ClassValue<Boolean> IS_PLAIN = new ClassCache<>(type -> {
+        try {
+            return isPlain(type);
+        } catch (LinkageError e) {
+            return false; // the class refers to a missing one
         }
-    };
+    });
 
     private PlainTypes() {}
 

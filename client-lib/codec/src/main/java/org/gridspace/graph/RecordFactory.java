@@ -15,26 +15,11 @@ import org.jspecify.annotations.Nullable;
  * already processed them. Untrusted components always pass that constructor. Stateless.
  */
 final class RecordFactory {
-    private static final ClassValue<MethodHandle> CONSTRUCTORS = new ClassValue<>() {
-        @Override
-        protected MethodHandle computeValue(Class<?> type) {
-            return constructor(type);
-        }
-    };
+    private static final ClassValue<MethodHandle> CONSTRUCTORS = new ClassCache<>(RecordFactory::constructor);
 
-    private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
-        @Override
-        protected RecordComponent[] computeValue(Class<?> type) {
-            return type.getRecordComponents();
-        }
-    };
+    private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassCache<>(Class::getRecordComponents);
 
-    private static final ClassValue<long[]> OFFSETS = new ClassValue<>() {
-        @Override
-        protected long[] computeValue(Class<?> type) {
-            return offsets(type);
-        }
-    };
+    private static final ClassValue<long[]> OFFSETS = new ClassCache<>(RecordFactory::offsets);
 
     private RecordFactory() {}
 

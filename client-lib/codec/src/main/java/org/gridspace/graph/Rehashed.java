@@ -21,12 +21,7 @@ final class Rehashed extends StandIn {
     /** Limits the search for the order in which a constructor takes the fields. */
     private static final int MAX_CALLS = 24;
 
-    private static final ClassValue<Recipes> RECIPES = new ClassValue<>() {
-        @Override
-        protected Recipes computeValue(Class<?> type) {
-            return new Recipes(type);
-        }
-    };
+    private static final ClassValue<Recipes> RECIPES = new ClassCache<>(Recipes::new);
 
     private final Object copy;
 

@@ -27,24 +27,16 @@ import org.jspecify.annotations.Nullable;
  * special way. Confined to one thread.
  */
 final class StandInSelector {
-    private static final ClassValue<Rule> RULES = new ClassValue<>() {
-        @Override
-        protected Rule computeValue(Class<?> type) {
-            return rule(type);
-        }
-    };
+    private static final ClassValue<Rule> RULES = new ClassCache<>(StandInSelector::rule);
 
     /** Whether instances of a class are compared by identity rather than by content. */
-    private static final ClassValue<Boolean> COMPARED_BY_IDENTITY = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            try {
-                return !type.isArray() && type.getMethod("equals", Object.class).getDeclaringClass() == Object.class;
-            } catch (NoSuchMethodException | LinkageError e) {
-                return false; // a method signature refers to a missing class
-            }
+    private static final ClassValue<Boolean> COMPARED_BY_IDENTITY = new ClassCache<>(type -> {
+        try {
+            return !type.isArray() && type.getMethod("equals", Object.class).getDeclaringClass() == Object.class;
+        } catch (NoSuchMethodException | LinkageError e) {
+            return false; // a method signature refers to a missing class
         }
-    };
+    });
 
     /**
      * Maximum number of enclosing objects whose classes are searched for a constant that is compared by identity. For

@@ -15,12 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class StaticField implements Comparable<StaticField> {
     private static final Set<String> GETTER_NOUNS = Set.of("default", "empty", "global", "of", "shared", "singleton");
 
-    private static final ClassValue<List<StaticField>> DECLARED = new ClassValue<>() {
-        @Override
-        protected List<StaticField> computeValue(Class<?> type) {
-            return declared(type);
-        }
-    };
+    private static final ClassValue<List<StaticField>> DECLARED = new ClassCache<>(StaticField::declared);
 
     final Field field;
     private final Object base;

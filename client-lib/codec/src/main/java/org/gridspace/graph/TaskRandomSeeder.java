@@ -23,21 +23,18 @@ public final class TaskRandomSeeder {
      */
     private static final Set<String> GENERATOR_PACKAGES = Set.of("jdk.random", "jdk.internal.random");
 
-    private static final ClassValue<Boolean> IS_GENERATOR = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            if (RandomGenerator.class.isAssignableFrom(type)) {
-                return !SecureRandom.class.isAssignableFrom(type) && type != ThreadLocalRandom.class;
-            }
-            return !type.isArray()
-                    && !type.isHidden()
-                    && !ClassLayout.isJdk(type)
-                    && (has(type, "nextDouble", double.class)
-                            || has(type, "nextLong", long.class)
-                            || has(type, "nextInt", int.class))
-                    && !has(type, "hasNext", boolean.class);
+    private static final ClassValue<Boolean> IS_GENERATOR = new ClassCache<>(type -> {
+        if (RandomGenerator.class.isAssignableFrom(type)) {
+            return !SecureRandom.class.isAssignableFrom(type) && type != ThreadLocalRandom.class;
         }
-    };
+        return !type.isArray()
+                && !type.isHidden()
+                && !ClassLayout.isJdk(type)
+                && (has(type, "nextDouble", double.class)
+                        || has(type, "nextLong", long.class)
+                        || has(type, "nextInt", int.class))
+                && !has(type, "hasNext", boolean.class);
+    });
 
     private TaskRandomSeeder() {}
 

@@ -23,12 +23,7 @@ final class UnstableHashCodeDetector {
     /** The values with which libraries mark a cached hash code as missing. */
     private static final Set<Integer> NOT_COMPUTED = Set.of(0, -1, Integer.MIN_VALUE);
 
-    private static final ClassValue<Storage> STORAGE = new ClassValue<>() {
-        @Override
-        protected Storage computeValue(Class<?> type) {
-            return storage(type);
-        }
-    };
+    private static final ClassValue<Storage> STORAGE = new ClassCache<>(UnstableHashCodeDetector::storage);
 
     private enum Storage {
         NONE,

@@ -31,12 +31,7 @@ final class UntrustedKeyChecker {
     private static final String SINGLETON_MAP = "java.util.Collections$SingletonMap";
     private static final String COPIES = "java.util.Collections$CopiesList";
 
-    private static final ClassValue<Traits> TRAITS = new ClassValue<>() {
-        @Override
-        protected Traits computeValue(Class<?> type) {
-            return new Traits(type);
-        }
-    };
+    private static final ClassValue<Traits> TRAITS = new ClassCache<>(Traits::new);
 
     private final AllowedClasses allowed;
     private final ReadBudget budget;

@@ -4,8 +4,8 @@
  * other classes are copied field by field. An object that cannot be used in another process is rejected with the path
  * that leads to it. docs/internals/object-graphs.md explains the design.
  *
- * <p>Runs in masters and in the sandbox processes of workers. Avoid lambdas here: they add 30 ms to the start of a
- * sandbox process. Depends on no other Gridspace package.
+ * <p>Runs in masters and in the sandbox processes of workers. The build turns the lambdas of this package into
+ * classes, because linking them would add 30 ms to the start of a process. Depends on no other Gridspace package.
  */
 @Internal
 @NullMarked

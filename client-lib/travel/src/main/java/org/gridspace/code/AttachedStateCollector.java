@@ -18,6 +18,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.gridspace.graph.ClassCache;
 import org.gridspace.graph.DeclaredFields;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.travel.value.AttachedState;
@@ -32,15 +33,11 @@ final class AttachedStateCollector {
     /** Ends the search if serialization methods keep creating new objects that have state. */
     private static final int MAX_PASSES = 100;
 
-    private static final ClassValue<List<Field>> INSTANCE_FIELDS = new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> type) {
-            return SelfResolvingObjects.levelsOutsideJdk(type)
+    private static final ClassValue<List<Field>> INSTANCE_FIELDS =
+            new ClassCache<>(type -> SelfResolvingObjects.levelsOutsideJdk(type)
                     .flatMap(level -> Stream.of(DeclaredFields.of(level)))
                     .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                    .toList();
-        }
-    };
+                    .toList());
 
     private static final Map<ThreadLocal<?>, UUID> IDS = Collections.synchronizedMap(new WeakHashMap<>());
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.gridspace.code.digest.Digest;
+import org.gridspace.graph.ClassCache;
 import org.gridspace.graph.FieldReader;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.WriteHooks;
@@ -37,15 +38,12 @@ final class CanonicalForms {
             Set.of(1).getClass(),
             Map.of().getClass());
 
-    private static final ClassValue<Boolean> HAS_ONLY_CAPTURED_FIELDS = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            List<FieldReader> fields =
-                    type.isAnonymousClass() || type.isLocalClass() ? FieldReader.instanceFields(type) : List.of();
-            return !fields.isEmpty()
-                    && fields.stream().allMatch(field -> field.field().isSynthetic());
-        }
-    };
+    private static final ClassValue<Boolean> HAS_ONLY_CAPTURED_FIELDS = new ClassCache<>(type -> {
+        List<FieldReader> fields =
+                type.isAnonymousClass() || type.isLocalClass() ? FieldReader.instanceFields(type) : List.of();
+        return !fields.isEmpty()
+                && fields.stream().allMatch(field -> field.field().isSynthetic());
+    });
 
     private record Item(
             Digest rank, @Nullable Object key, @Nullable Object value) {}

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import org.gridspace.graph.ClassCache;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +24,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record ClassFile(byte[] bytes, String location, ClassLoader loader) {
     private static final Pattern VERSION = Pattern.compile("META-INF/versions/\\d{1,5}/$");
-    private static final ClassValue<String> LOCATIONS = new ClassValue<>() {
-        @Override
-        protected String computeValue(Class<?> loaded) {
-            return locationOf(loaded.getName().replace('.', '/'), loaded.getClassLoader());
-        }
-    };
+    private static final ClassValue<String> LOCATIONS =
+            new ClassCache<>(loaded -> locationOf(loaded.getName().replace('.', '/'), loaded.getClassLoader()));
 
     /**
      * Returns the class file of a loaded class, or null if the class belongs to the JDK or its loader does not provide

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.regex.Pattern;
+import org.gridspace.graph.ClassCache;
 import org.gridspace.graph.StaticFieldIndex;
 import org.gridspace.weaving.GridspaceClassDetector;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +35,8 @@ public final class ClassShippingRules {
 
     private static final Pattern DOMAIN = Pattern.compile("(com|org|net|edu|gov|dev|info|biz|[a-z]{2})/.+");
 
-    private static final ClassValue<ClassShippingRules> RULES_BY_TASK_CLASS = new ClassValue<>() {
-        @Override
-        protected ClassShippingRules computeValue(Class<?> task) {
-            return create(task);
-        }
-    };
+    private static final ClassValue<ClassShippingRules> RULES_BY_TASK_CLASS =
+            new ClassCache<>(ClassShippingRules::create);
 
     private final String taskLocation;
     private final @Nullable ClassLoader loader;

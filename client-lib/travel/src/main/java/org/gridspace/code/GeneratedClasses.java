@@ -4,6 +4,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.stream.Stream;
+import org.gridspace.graph.ClassCache;
 import org.gridspace.weaving.AgentAttacher;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -18,13 +19,10 @@ import org.objectweb.asm.tree.LineNumberNode;
  */
 final class GeneratedClasses {
     private static final byte[] NONE = {};
-    private static final ClassValue<byte[]> BYTES = new ClassValue<>() {
-        @Override
-        protected byte[] computeValue(Class<?> type) {
-            byte[] bytes = mayBeGenerated(type) ? AgentAttacher.bytesOf(type) : null;
-            return bytes == null ? NONE : withEnclosingMethod(type, bytes);
-        }
-    };
+    private static final ClassValue<byte[]> BYTES = new ClassCache<>(type -> {
+        byte[] bytes = mayBeGenerated(type) ? AgentAttacher.bytesOf(type) : null;
+        return bytes == null ? NONE : withEnclosingMethod(type, bytes);
+    });
 
     private GeneratedClasses() {}
 

@@ -5,6 +5,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.gridspace.graph.ClassCache;
 import org.gridspace.graph.UnsafeFieldAccessor;
 import org.jspecify.annotations.Nullable;
 
@@ -17,15 +18,12 @@ public final class ProgramClassFinder {
     private static final int MAX_OBJECTS = 256;
 
     /** Caches the answer, because every submission asks. */
-    private static final ClassValue<Boolean> IS_JDK_OR_TASK_API = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            Class<?> home = homeOf(type);
-            return home.getClassLoader() == null
-                    || Proxy.isProxyClass(home)
-                    || ClassShippingRules.isProvidedBySandbox(home.getName().replace('.', '/'));
-        }
-    };
+    private static final ClassValue<Boolean> IS_JDK_OR_TASK_API = new ClassCache<>(type -> {
+        Class<?> home = homeOf(type);
+        return home.getClassLoader() == null
+                || Proxy.isProxyClass(home)
+                || ClassShippingRules.isProvidedBySandbox(home.getName().replace('.', '/'));
+    });
 
     private static final ClassValue<Boolean> IS_FUNCTION = new ClassValue<>() {
         @Override

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.gridspace.graph.ClassCache;
 import org.gridspace.graph.ClassLayout;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
@@ -21,32 +22,20 @@ final class SelfResolvingObjects {
     /** The methods through which an object replaces itself. */
     static final Set<String> METHODS = Set.of("writeReplace", "readResolve");
 
-    private static final ClassValue<Boolean> REPLACES_ITSELF = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return Serializable.class.isAssignableFrom(type)
+    private static final ClassValue<Boolean> REPLACES_ITSELF =
+            new ClassCache<>(type -> Serializable.class.isAssignableFrom(type)
                     && !Enum.class.isAssignableFrom(type)
                     && !type.isHidden()
-                    && levelsOutsideJdk(type).anyMatch(SelfResolvingObjects::declaresMethod);
-        }
-    };
+                    && levelsOutsideJdk(type).anyMatch(SelfResolvingObjects::declaresMethod));
 
-    private static final ClassValue<AtomicReference<@Nullable Boolean>> VERDICTS = new ClassValue<>() {
-        @Override
-        protected AtomicReference<@Nullable Boolean> computeValue(Class<?> type) {
-            return new AtomicReference<>(REPLACES_ITSELF.get(type) && isComparedByIdentity(type) ? null : false);
-        }
-    };
+    private static final ClassValue<AtomicReference<@Nullable Boolean>> VERDICTS = new ClassCache<>(
+            type -> new AtomicReference<>(REPLACES_ITSELF.get(type) && isComparedByIdentity(type) ? null : false));
 
     private SelfResolvingObjects() {}
 
     /** Returns a class and its superclasses, as far as they do not belong to the JDK. */
     static Stream<Class<?>> levelsOutsideJdk(Class<?> type) {
-        return Stream.iterate(
-                type,
-                each -> each != null
-                        && !ClassLayout.isJdk(each),
-                Class::getSuperclass);
+        return Stream.iterate(type, each -> each != null && !ClassLayout.isJdk(each), Class::getSuperclass);
     }
 
     private static boolean declaresMethod(Class<?> type) {

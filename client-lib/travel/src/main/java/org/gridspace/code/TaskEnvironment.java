@@ -1,6 +1,7 @@
 package org.gridspace.code;
 
 import java.util.Set;
+import org.gridspace.graph.ClassCache;
 import org.gridspace.travel.EnvironmentStamp;
 import org.gridspace.travel.ProgramEnvironment;
 import org.jspecify.annotations.Nullable;
@@ -11,13 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskEnvironment {
     /** Whether a program's class path declares a security provider. */
-    private static final ClassValue<Boolean> PROVIDERS = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> program) {
-            ClassLoader loader = program.getClassLoader();
-            return loader != null && loader.getResource("META-INF/services/java.security.Provider") != null;
-        }
-    };
+    private static final ClassValue<Boolean> PROVIDERS = new ClassCache<>(program -> {
+        ClassLoader loader = program.getClassLoader();
+        return loader != null && loader.getResource("META-INF/services/java.security.Provider") != null;
+    });
 
     private final Set<String> strings;
     private volatile @Nullable Snapshot last;

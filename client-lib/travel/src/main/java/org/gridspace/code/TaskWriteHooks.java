@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gridspace.code.ClassReferences.Member;
+import org.gridspace.graph.ClassCache;
 import org.gridspace.graph.DeclaredFields;
 import org.gridspace.graph.ObjectNumbers;
 import org.gridspace.graph.StaticFieldIndex;
@@ -38,17 +39,12 @@ final class TaskWriteHooks implements WriteHooks {
 
     private static final int MAX_SMALL_FILES_BYTES = 3 << 20;
 
-    private static final ClassValue<Boolean> CACHES_HASH_CODE = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return type.getClassLoader() != null
-                    && Stream.of(DeclaredFields.of(type))
-                            .anyMatch(field -> field.getType() == int.class
-                                    && field.getName().startsWith("hash")
-                                    && Modifier.isFinal(field.getModifiers())
-                                    && !Modifier.isStatic(field.getModifiers()));
-        }
-    };
+    private static final ClassValue<Boolean> CACHES_HASH_CODE = new ClassCache<>(type -> type.getClassLoader() != null
+            && Stream.of(DeclaredFields.of(type))
+                    .anyMatch(field -> field.getType() == int.class
+                            && field.getName().startsWith("hash")
+                            && Modifier.isFinal(field.getModifiers())
+                            && !Modifier.isStatic(field.getModifiers())));
 
     private final TaskAnalysis.UsedFields usedFields;
     private final ClassShippingRules rules;
