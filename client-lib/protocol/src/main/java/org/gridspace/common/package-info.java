@@ -1,6 +1,6 @@
 /**
  * Small utilities that all parts of Gridspace share: parsers for sizes and durations, exponential backoff, rate
- * limits and daemon threads. Imports nothing else of Gridspace.
+ * limits, hashes and daemon threads. Imports nothing else of Gridspace.
  */
 @Internal
 @NullMarked

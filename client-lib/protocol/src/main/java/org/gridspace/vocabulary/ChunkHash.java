@@ -2,8 +2,8 @@ package org.gridspace.vocabulary;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.gridspace.common.Sha256;
 
 /**
  * The SHA-256 hash that identifies a chunk of a large value. The four components hold the 32 bytes of the hash in
@@ -20,12 +20,7 @@ public record ChunkHash(long a, long b, long c, long d) {
 
     /** Computes the hash of a range of the given bytes. */
     public static ChunkHash of(byte[] bytes, int offset, int length) {
-        MessageDigest digest;
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        MessageDigest digest = Sha256.newDigest();
         digest.update(bytes, offset, length);
         return read(ByteBuffer.wrap(digest.digest()));
     }

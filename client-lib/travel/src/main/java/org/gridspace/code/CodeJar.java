@@ -1,8 +1,6 @@
 package org.gridspace.code;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import org.gridspace.common.Sha256;
 
 /**
  * A jar of classes and resources, identified by the hash of its content. Treated as immutable: callers must not modify
@@ -20,7 +18,7 @@ public record CodeJar(String sha256, byte[] bytes) {
      * @throws IllegalArgumentException if the hash does not match
      */
     public CodeJar {
-        String actual = hash(bytes);
+        String actual = Sha256.hexOf(bytes);
         if (!actual.equals(sha256)) {
             throw new IllegalArgumentException(
                     "expected a jar with SHA-256 " + sha256 + ", but its content has SHA-256 " + actual);
@@ -29,16 +27,7 @@ public record CodeJar(String sha256, byte[] bytes) {
 
     /** Creates a jar from the given bytes and computes its hash. */
     public static CodeJar of(byte[] bytes) {
-        return new CodeJar(hash(bytes), bytes);
-    }
-
-    static String hash(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(
-                    "SHA-256 is not available, although every Java platform must provide it", e);
-        }
+        return new CodeJar(Sha256.hexOf(bytes), bytes);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.gridspace.common.Sha256;
 import org.gridspace.travel.RewrittenClasses;
 
 /**
@@ -71,7 +72,7 @@ final class TaskClassRewriter {
                 ClassFile.pathOf(owner.name()),
                 strips ? stripped : InitializerStripper.withBothInitializers(owner, isExternal));
         if (!Arrays.equals(original, stripped)) {
-            forms.put(owner.name(), new RewrittenClasses.Form(CodeJar.hash(original), CodeJar.hash(stripped), strips));
+            forms.put(owner.name(), new RewrittenClasses.Form(Sha256.hexOf(original), Sha256.hexOf(stripped), strips));
             if (!strips) {
                 files.put(RewrittenClasses.INITIALIZE + owner.name(), new byte[0]);
             }

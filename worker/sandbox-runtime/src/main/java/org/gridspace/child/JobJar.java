@@ -10,6 +10,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.cert.Certificate;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.zip.ZipEntry;
@@ -46,7 +47,8 @@ final class JobJar {
                 byte[] bytes = zip.readNBytes(remainingBytes + 1);
                 remainingBytes -= bytes.length;
                 if (remainingBytes < 0 || entries.size() == MAX_ENTRIES) {
-                    throw new IOException("the jar is too large: the limits are " + MAX_UNPACKED + " unpacked bytes and " + MAX_ENTRIES + " entries");
+                    throw new IOException("the jar is too large: the limits are " + MAX_UNPACKED
+                            + " unpacked bytes and " + MAX_ENTRIES + " entries");
                 }
                 if (!entry.isDirectory()) { // Directory entries can have content too, which is counted above.
                     entries.putIfAbsent(entry.getName(), bytes);
@@ -58,18 +60,13 @@ final class JobJar {
         return new JobJar(sha256, entries);
     }
 
+    /** Does not use {@code Sha256}, because that class is in the codec jar, which most jobs never load. */
     static String hexOfSha256(byte[] bytes) {
-        byte[] digest;
         try {
-            digest = MessageDigest.getInstance("SHA-256").digest(bytes);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is not available, although every JDK must provide it", e);
         }
-        StringBuilder hex = new StringBuilder(64);
-        for (byte b : digest) {
-            hex.append(Character.forDigit(b >> 4 & 15, 16)).append(Character.forDigit(b & 15, 16));
-        }
-        return hex.toString();
     }
 
     /** Returns the code source of the job's classes. Its URL contains the jar's hash and cannot be opened. */

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.WeakHashMap;
+import org.gridspace.common.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +143,7 @@ public final class FileContent implements Serializable {
     public byte[] digest() throws IOException {
         LocalFile file = reachable();
         if (bytes != null) {
-            return LocalFile.digestOf(out -> out.write(bytes));
+            return Sha256.of(bytes);
         } else if (file == null) {
             throw new IOException("the content of a file is not on this machine");
         }

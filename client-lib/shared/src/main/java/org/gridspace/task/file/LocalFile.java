@@ -13,14 +13,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.gridspace.common.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /** A file, a part of a file or a folder on this machine, as it was when this object was created. Thread-safe. */
@@ -180,19 +179,12 @@ public final class LocalFile {
         requireUnchanged();
         byte[] known = digest;
         if (known == null) {
-            known = digestOf(this::writeTo);
+            var out = new DigestOutputStream(OutputStream.nullOutputStream(), Sha256.newDigest());
+            writeTo(out);
+            known = out.getMessageDigest().digest();
             digest = known;
         }
         return known;
-    }
-
-    static byte[] digestOf(TaskFiles.Source content) throws IOException {
-        try (var out = new DigestOutputStream(OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
-            content.writeTo(out);
-            return out.getMessageDigest().digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IOException(e);
-        }
     }
 
     /** Writes the bytes of a file, or the archive of a folder. */

@@ -1,11 +1,10 @@
 package org.gridspace.task.heap;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
+import org.gridspace.common.Sha256;
 
 /**
  * Decides whether two encodings of a shared field or array element (a slot) represent the same value. The bytes of a
@@ -19,21 +18,13 @@ final class SlotComparator {
 
     /** Records the result of {@link HeapPort#write} for the value that was read from, or written to, a slot. */
     void record(byte[] slot, byte[] serialized) {
-        digests.put(slot, digest(serialized));
+        digests.put(slot, Sha256.of(serialized));
     }
 
     /** Returns whether the slot is known to hold the value for which {@link HeapPort#write} gave these bytes. */
     boolean holds(byte[] slot, byte[] serialized) {
         byte[] known = digests.get(slot);
-        return known != null && Arrays.equals(known, digest(serialized));
-    }
-
-    private static byte[] digest(byte[] serialized) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(serialized);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available, although every JDK must provide it", e);
-        }
+        return known != null && Arrays.equals(known, Sha256.of(serialized));
     }
 
     /** Returns whether the slots are known to hold the same value. */

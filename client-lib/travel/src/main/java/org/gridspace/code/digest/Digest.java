@@ -3,10 +3,10 @@ package org.gridspace.code.digest;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
+import org.gridspace.common.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /** The first 128 bits of a SHA-256 hash. Immutable. */
@@ -72,24 +72,15 @@ public record Digest(long high, long low) {
 
     /** Computes a digest. Confined to one thread. */
     public static final class Builder extends OutputStream {
-        private static final MessageDigest EMPTY = newHash();
+        private static final MessageDigest EMPTY = Sha256.newDigest();
 
         private final MessageDigest hash = copyOfEmpty();
-
-        private static MessageDigest newHash() {
-            try {
-                return MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException(
-                        "SHA-256 is not available, although every Java platform must provide it", e);
-            }
-        }
 
         private static MessageDigest copyOfEmpty() {
             try {
                 return (MessageDigest) EMPTY.clone();
             } catch (CloneNotSupportedException e) {
-                return newHash();
+                return Sha256.newDigest();
             }
         }
 
