@@ -1,14 +1,13 @@
 package org.gridspace.keys;
 
 import java.math.BigInteger;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gridspace.common.Sha256;
 
 /**
  * A token that lets one machine join a secured grid: {@code gs1.FINGERPRINT.SECRET}, with 128 bits in each part.
@@ -44,11 +43,7 @@ public record JoinToken(String fingerprint, String secret) {
 
     /** Returns the first 128 bits of the SHA-256 hash of the bytes, in base 36 as in a token. */
     public static String digest(byte[] bytes) {
-        try {
-            return digits(Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(bytes), BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        return digits(Arrays.copyOf(Sha256.of(bytes), BYTES));
     }
 
     private static String digits(byte[] bytes) {

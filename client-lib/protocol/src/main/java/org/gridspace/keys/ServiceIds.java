@@ -3,11 +3,10 @@ package org.gridspace.keys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.UUID;
 import org.gridspace.annotation.Internal;
+import org.gridspace.common.Sha256;
 
 /**
  * Creates Jini service IDs that are bound to the member that registers them. The upper half of such an ID is random,
@@ -30,13 +29,7 @@ public final class ServiceIds {
     }
 
     private static long hash(Member member, long random) {
-        try {
-            byte[] text = ("service " + member.name() + " " + random).getBytes(UTF_8);
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text))
-                    .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(
-                    "SHA-256 is not available, although every Java platform must support it", e);
-        }
+        byte[] text = ("service " + member.name() + " " + random).getBytes(UTF_8);
+        return ByteBuffer.wrap(Sha256.of(text)).getLong();
     }
 }

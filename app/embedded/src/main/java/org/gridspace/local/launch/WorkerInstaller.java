@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -16,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.gridspace.common.Sha256;
 import org.gridspace.disk.Os;
 import org.gridspace.grid.launch.LaunchSettings;
 import org.gridspace.grid.launch.LaunchSettings.Key;
@@ -93,7 +93,7 @@ final class WorkerInstaller {
     /** Reads the jars at once, so that a later build cannot change them. */
     WorkerInstaller() throws IOException {
         try (var copies = new TemporaryJarCopies()) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Sha256.newDigest();
             for (Path entry : WorkerClassPath.find(copies, LaunchedWorkerMain.class)) {
                 boolean isFolder = Files.isDirectory(entry);
                 byte[] jar = isFolder ? zip(entry) : Files.readAllBytes(entry);
@@ -102,8 +102,6 @@ final class WorkerInstaller {
                 digest.update(jar);
             }
             hash = HexFormat.of().formatHex(digest.digest(), 0, HASH_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available, although every JDK must provide it", e);
         }
     }
 

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
+import org.gridspace.common.Sha256;
 import org.gridspace.keys.Member;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.wire.Request;
@@ -62,12 +62,8 @@ public final class MemberSessionIds {
     }
 
     private static long hash(byte[] first, Member member) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(first);
-            return ByteBuffer.wrap(digest.digest(member.name().getBytes(UTF_8))).getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(first);
+        return ByteBuffer.wrap(digest.digest(member.name().getBytes(UTF_8))).getLong();
     }
 }
