@@ -15,10 +15,19 @@ import java.util.stream.Stream;
  *
  * @param text the names, sizes and times as one string
  * @param bytes the total size of all files
- * @param newestMillis the latest modification time; a file that was modified in the current clock tick may change again
- *     without changing the fingerprint
+ * @param newestMillis the latest modification time
  */
 public record PathFingerprint(String text, long bytes, long newestMillis) {
+    private static final long TIMESTAMP_RESOLUTION_MILLIS = 2_000;
+
+    /**
+     * Returns whether every change from the given time on will alter the fingerprint. A file that has just been modified
+     * may change again without getting another time. Ask before reading the content that is to be cached.
+     */
+    public boolean isSettledAt(long nowMillis) {
+        return Math.abs(nowMillis - newestMillis) > TIMESTAMP_RESOLUTION_MILLIS;
+    }
+
     /** Computes the current fingerprint of a path. Follows symbolic links unless they are dangling. */
     public static PathFingerprint of(Path path) throws IOException {
         var text = new StringBuilder();

@@ -12,6 +12,16 @@ class PathFingerprintTest {
     Path folder;
 
     @Test
+    void isSettledAt_withinTwoSecondsOfTheLastChange_isFalse() {
+        var state = new PathFingerprint("", 0, 10_000);
+
+        assertThat(state.isSettledAt(8_000)).isFalse();
+        assertThat(state.isSettledAt(12_000)).isFalse();
+        assertThat(state.isSettledAt(12_001)).isTrue();
+        assertThat(state.isSettledAt(7_999)).isTrue();
+    }
+
+    @Test
     void of_folder_isTheSameUntilAFileInItIsAnother() throws Exception {
         Path inner = Files.createDirectory(folder.resolve("inner"));
         Path file = Files.writeString(inner.resolve("a"), "123");

@@ -43,9 +43,6 @@ record CompileCache(Path folder, long maxBytes) {
     private static final String ENTRY = "classes";
     private static final int CHECKSUM_BYTES = 32;
 
-    /** A file that is younger may change again without getting another time. */
-    private static final long TIMESTAMP_RESOLUTION_MILLIS = 2_000;
-
     /** Returns the cache of this process's user. */
     static CompileCache ofThisUser() {
         return new CompileCache(UserFolder.cache().resolve("compiled"), 16 << 20);
@@ -129,7 +126,7 @@ record CompileCache(Path folder, long maxBytes) {
 
     private static String settledState(Path file) throws IOException {
         PathFingerprint state = PathFingerprint.of(file);
-        if (Math.abs(System.currentTimeMillis() - state.newestMillis()) <= TIMESTAMP_RESOLUTION_MILLIS) {
+        if (!state.isSettledAt(System.currentTimeMillis())) {
             throw new IOException(file + " has just been modified");
         }
         return state.text();

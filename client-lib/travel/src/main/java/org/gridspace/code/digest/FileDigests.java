@@ -19,9 +19,6 @@ public final class FileDigests {
     private static final int MAX_FILES_IN_FOLDER = 100_000;
     private static final int MAX_KNOWN = 200_000;
 
-    /** A file that is younger may change again without getting another time. */
-    private static final long TIMESTAMP_RESOLUTION_MILLIS = 2_000;
-
     private final Map<String, Digest> known = new ConcurrentHashMap<>();
 
     /**
@@ -50,7 +47,7 @@ public final class FileDigests {
         if (digest != null) {
             return digest;
         }
-        boolean isSettled = Math.abs(System.currentTimeMillis() - state.newestMillis()) > TIMESTAMP_RESOLUTION_MILLIS;
+        boolean isSettled = state.isSettledAt(System.currentTimeMillis());
         var content = new Digest.Builder();
         try (InputStream in = new FileInputStream(file.toFile())) { // not a channel, which an interrupt would close
             in.transferTo(content);
