@@ -5,9 +5,10 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * JUnit 5 extension that makes lambdas of any type serializable, so that a test can submit them to a grid. Enable it
- * with {@code @ExtendWith(GridLambdas.class)}. It applies to the annotated test class and to all classes loaded later,
- * and has the same effect as starting a program with {@code gridspace run}.
+ * JUnit 5 extension that weaves classes as {@code gridspace run} does, so that a test can use shared objects. Weaving
+ * also makes lambdas of any type {@code Serializable}; a test can submit lambdas to a grid without it. Enable the
+ * extension with {@code @ExtendWith(GridLambdas.class)}. It applies to the annotated test class and to all classes
+ * loaded later.
  *
  * <p>The extension requires a JDK. Without one, use the JVM option {@code -javaagent:gridspace-client.jar} instead.
  */

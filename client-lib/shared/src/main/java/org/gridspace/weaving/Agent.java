@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Java agent that rewrites (weaves) a program's classes as they are loaded. It is started by
- * {@code -javaagent:gridspace-client.jar}. Weaving lets the program share objects with other processes and send its
- * lambdas to workers of the previous release.
+ * {@code -javaagent:gridspace-client.jar}. Weaving lets the program share objects with other processes. Tasks
+ * that use no shared objects do not need it.
  */
 public final class Agent {
     /** The instrumentation that the JVM passed to the agent. There is one per JVM. */
