@@ -86,7 +86,7 @@ final class CollectionViewCodec {
             if (caught == null) {
                 throw new UnwritableValueException(
                         "cannot store a collection view, because the collection behind it is not accessible: "
-                                + view.getClass().getName());
+                                + view.getClass().getName() + "; store a copy of it instead");
             }
             return caught;
         } catch (IOException e) {

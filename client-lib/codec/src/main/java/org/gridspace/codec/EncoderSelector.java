@@ -50,7 +50,8 @@ final class EncoderSelector {
             return CollectionCodecs::writeEnumSet;
         }
         if (!Serializable.class.isAssignableFrom(type)) {
-            return refusing(type.getName() + " is not Serializable");
+            return refusing(
+                    type.getName() + " is not Serializable; let it implement Serializable, or store its data instead");
         }
         if (Proxy.isProxyClass(type)
                 || type.isHidden()

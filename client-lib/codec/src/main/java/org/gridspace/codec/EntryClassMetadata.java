@@ -92,15 +92,15 @@ final class EntryClassMetadata {
                     name + " is not an entry class: it does not implement " + Entry.class.getName());
         }
         if (!Modifier.isPublic(entryClass.getModifiers())) {
-            throw new IllegalArgumentException("entry class " + name + " is not public");
+            throw new IllegalArgumentException("entry class " + name + " is not public; declare it public");
         }
         Constructor<?> constructor = PrivilegedReflection.privileged(() -> Arrays.stream(entryClass.getConstructors())
                 .filter(c -> c.getParameterCount() == 0)
                 .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("entry class " + name + " has no public no-arg constructor")));
+                .orElseThrow(() -> new IllegalArgumentException("entry class " + name
+                        + " has no public no-arg constructor; add one, and declare a nested class static")));
         if (Modifier.isAbstract(entryClass.getModifiers())) {
-            throw new IllegalArgumentException("entry class " + name + " is abstract");
+            throw new IllegalArgumentException("entry class " + name + " is abstract; use a concrete subclass");
         }
         PrivilegedReflection.makeAccessible(constructor);
         return constructor;
@@ -192,7 +192,7 @@ final class EntryClassMetadata {
         for (int i = 0; i < places.length; i++) {
             if (values[i] == null && fields[i].getType().isPrimitive()) {
                 throw new IllegalArgumentException("field '" + fields[i].getName() + "' of " + type.className()
-                        + " is null but has the primitive type " + fields[i].getType());
+                        + " is null but has the primitive type " + fields[i].getType() + "; use its wrapper class");
             }
             arguments[places[i]] = values[i];
         }

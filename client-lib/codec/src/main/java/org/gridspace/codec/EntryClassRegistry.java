@@ -131,8 +131,10 @@ final class EntryClassRegistry {
             if (used != null && planOf(used).type().isVersionOf(type)) {
                 return planOf(used);
             }
-            throw new UnusableEntryException(new UnreadableValue("entry class " + type.className()
-                    + " has different superclasses than the version that wrote the entry"));
+            throw new UnusableEntryException(
+                    new UnreadableValue(
+                            "entry class " + type.className()
+                                    + " has different superclasses than the version that wrote the entry; give it the same superclasses in all programs"));
         } catch (IllegalArgumentException | LinkageError e) {
             throw new UnusableEntryException(e);
         }

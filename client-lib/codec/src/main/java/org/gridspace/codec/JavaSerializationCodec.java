@@ -40,9 +40,14 @@ final class JavaSerializationCodec {
         try (var stream = new ObjectOutputStream(bytes)) {
             stream.writeObject(value);
         } catch (NotSerializableException e) {
-            throw new UnwritableValueException(e.getMessage() + " is not Serializable", e);
+            throw new UnwritableValueException(
+                    e.getMessage()
+                            + " is not Serializable; let it implement Serializable, or make the field that holds it transient",
+                    e);
         } catch (StackOverflowError e) {
-            throw new UnwritableValueException("the value is nested too deeply for Java serialization", e);
+            throw new UnwritableValueException(
+                    "the value is nested too deeply for Java serialization; use a list instead of a long chain of objects",
+                    e);
         } catch (IOException e) {
             throw new UnwritableValueException(e.toString(), e);
         }

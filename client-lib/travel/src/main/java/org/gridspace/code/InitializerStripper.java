@@ -51,7 +51,8 @@ final class InitializerStripper {
     static ClassFile original(ParsedClass owner) {
         ClassFile file = GeneratedClasses.find(owner.name(), owner.loader());
         if (file == null) {
-            throw new IllegalArgumentException("the class file of " + owner.name() + " no longer exists");
+            throw new IllegalArgumentException(
+                    "the class file of " + owner.name() + " no longer exists; restart the program after rebuilding it");
         }
         return file;
     }

@@ -228,8 +228,8 @@ public final class SharedValues {
                     e);
         }
         if (!SerialStreamFilter.allows(allowed, found) && !isSharedLibraryClass(found)) {
-            throw new IllegalArgumentException(
-                    "cannot create a shared object of class " + type + ", which does not belong to this program");
+            throw new IllegalArgumentException("cannot create a shared object of class " + type
+                    + ", which does not belong to this program; in a job, allow it with the job option acceptResults");
         }
         return found;
     }

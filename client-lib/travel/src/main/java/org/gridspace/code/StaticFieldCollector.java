@@ -136,7 +136,10 @@ final class StaticFieldCollector {
             if (e.getCause() instanceof LinkageError) {
                 return null; // The field has the type of an absent dependency, so it is always null.
             }
-            throw new IllegalArgumentException("the class file of " + name + " does not match the loaded class", e);
+            throw new IllegalArgumentException(
+                    "the class file of " + name
+                            + " does not match the loaded class; restart the program after rebuilding it",
+                    e);
         } catch (ClassNotFoundException | LinkageError e) {
             return null;
         }

@@ -65,7 +65,8 @@ public final class ClassPathListCodec {
                 parts.add(new ClassPathEntry(line.substring(0, Math.max(0, space)), line.substring(space + 1)));
             }
             if (parts.size() > MAX_ENTRIES) {
-                throw new IOException("the program's class path has more than " + MAX_ENTRIES + " entries");
+                throw new IOException("the program's class path has more than " + MAX_ENTRIES
+                        + " entries; remove unused jars, or merge some");
             }
         }
         return parts;

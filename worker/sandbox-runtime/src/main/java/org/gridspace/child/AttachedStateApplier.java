@@ -77,7 +77,9 @@ final class AttachedStateApplier {
             }
         } catch (ReflectiveOperationException e) {
             throw new IOException(
-                    holder.getClass().getName() + " in the sandbox differs from the class in the program", e);
+                    holder.getClass().getName()
+                            + " in the sandbox differs from the class in the program; restart the program after rebuilding it",
+                    e);
         }
     }
 

@@ -58,7 +58,8 @@ final class JobSecurityManager extends SecurityManager {
         for (int i = 0; i < Math.min(stack.length, SUSPEND_STACK_DEPTH); i++) {
             if (stack[i].getMethodName().equals("suspend")
                     && stack[i].getClassName().equals("java.lang.Thread")) {
-                throw new SecurityException("threads cannot be suspended in the sandbox");
+                throw new SecurityException(
+                        "threads cannot be suspended in the sandbox; use a lock or LockSupport.park instead");
             }
         }
     }
@@ -70,9 +71,7 @@ final class JobSecurityManager extends SecurityManager {
             checkPermission(OTHER_THREADS);
         } else if (job.activeCount()
                 > threads) { // The task thread is in the group but does not count toward the limit.
-            throw new LimitReached(
-                    "threads",
-                    "the policy limits a job to " + threads + " threads");
+            throw new LimitReached("threads", "the policy limits a job to " + threads + " threads");
         }
     }
 

@@ -390,7 +390,9 @@ final class ProgramStateRestorer {
                 field.setAccessible(true);
             } catch (ReflectiveOperationException e) {
                 throw new IOException(
-                        "the class " + type + " in the sandbox differs from the class in the program", e);
+                        "the class " + type
+                                + " in the sandbox differs from the class in the program; restart the program after rebuilding it",
+                        e);
             }
         }
 
@@ -425,7 +427,9 @@ final class ProgramStateRestorer {
                 call(owner, RECREATE_PREFIX + field.getName());
             } catch (InvocationTargetException e) {
                 throw new IllegalStateException(
-                        "the static field " + key + " cannot be sent to a worker, and its initializer failed in the sandbox: " + e.getCause(),
+                        "the static field " + key
+                                + " cannot be sent to a worker, and its initializer failed in the sandbox: "
+                                + e.getCause(),
                         e.getCause());
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(key, e);

@@ -61,7 +61,10 @@ public final class LocalFile {
         Path path = given.toAbsolutePath();
         BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
         if (!file.isRegularFile() && !file.isDirectory()) {
-            throw new FileSystemException(path.toString(), null, "it is neither a regular file nor a folder");
+            throw new FileSystemException(
+                    path.toString(),
+                    null,
+                    "it is neither a regular file nor a folder; copy its content to a regular file first");
         }
         long size = file.isDirectory() ? FolderArchiver.sizeOf(path) : file.size();
         char kind = file.isDirectory()
@@ -75,7 +78,7 @@ public final class LocalFile {
         if (kind == FileContent.FOLDER || start < 0 || count < 0 || count > length - start) {
             throw new IllegalArgumentException(
                     kind == FileContent.FOLDER
-                            ? path + " is a folder"
+                            ? path + " is a folder; only a file has parts"
                             : "cannot take " + count + " bytes from position " + start + " of " + path + ", which has "
                                     + length);
         }
@@ -118,11 +121,15 @@ public final class LocalFile {
     /** Refuses a file that has been released, changed or deleted. */
     public void requireUnchanged() throws IOException {
         if (isReleased) {
-            throw new FileSystemException(null, null, "the GridFile has been released");
+            throw new FileSystemException(
+                    null, null, "the GridFile has been released; call release() only after its last use");
         } else if (modified != null && kind != FileContent.FOLDER) {
             BasicFileAttributes now = Files.readAttributes(path, BasicFileAttributes.class);
             if (now.size() != fileLength || !now.lastModifiedTime().equals(modified)) {
-                throw new FileSystemException(path.toString(), null, "it has changed since its GridFile was created");
+                throw new FileSystemException(
+                        path.toString(),
+                        null,
+                        "it has changed since its GridFile was created; create the GridFile after the file is complete");
             }
         }
     }
@@ -131,7 +138,8 @@ public final class LocalFile {
     InputStream open() throws IOException {
         requireUnchanged();
         if (!Files.isReadable(path)) {
-            throw new FileSystemException(path.toString(), null, "it cannot be read");
+            throw new FileSystemException(
+                    path.toString(), null, "it cannot be read; check that it exists and that this user may read it");
         }
         var file = new RandomAccessFile(path.toFile(), "r");
         file.seek(from);

@@ -31,7 +31,7 @@ public final class GridCountDownLatch implements Serializable {
     @Internal
     public static Cell make(int count) {
         if (count < 0) {
-            throw new IllegalArgumentException("count < 0");
+            throw new IllegalArgumentException("the count must not be negative, but is " + count);
         }
         var cell = new Cell();
         cell.number(count);

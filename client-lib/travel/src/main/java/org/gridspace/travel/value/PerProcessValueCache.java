@@ -98,7 +98,9 @@ public final class PerProcessValueCache implements ReadHooks {
                 return value;
             } catch (IOException | ClassNotFoundException e) {
                 throw new IllegalStateException(
-                        "cannot deserialize a broadcast or per-process value: " + e, e);
+                        "cannot deserialize a broadcast or per-process value: " + e
+                                + ". Check that its classes are on the program's class path, or create the value in the factory of perProcess instead of capturing it",
+                        e);
             }
         }
     }

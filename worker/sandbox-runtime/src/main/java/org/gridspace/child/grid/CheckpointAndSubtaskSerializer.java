@@ -28,7 +28,10 @@ final class CheckpointAndSubtaskSerializer {
         try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
             out.writeObject(state);
         } catch (IOException e) {
-            throw new IllegalArgumentException("cannot serialize the checkpoint or subtask: " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    "cannot serialize the checkpoint or subtask: " + e.getMessage()
+                            + "; everything that it holds or captures must be Serializable",
+                    e);
         }
         return bytes.toByteArray();
     }

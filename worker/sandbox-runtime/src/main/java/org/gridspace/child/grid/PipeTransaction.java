@@ -27,7 +27,7 @@ final class PipeTransaction extends PipeOperations implements JobTransaction {
             throw new JobSpaceException(
                     JobSpaceException.Reason.REFUSED,
                     JobSpaceException.Happened.NO,
-                    "the transaction is already committed or closed",
+                    "the transaction is already committed or closed; begin a new one",
                     null);
         }
         Reply reply = link().requester().call(n -> new Request.Commit(n, transaction(), lastWrites));

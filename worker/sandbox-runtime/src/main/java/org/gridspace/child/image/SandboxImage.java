@@ -81,7 +81,9 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
         if (named != null) {
             Path place = Path.of(named).toAbsolutePath().normalize();
             if (!ImageBuilder.hasSameClasses(place, classes)) {
-                throw new IOException(named + " (set by " + PROPERTY + ") is not a runtime image of this version");
+                throw new IOException(
+                        named + " (set by " + PROPERTY
+                                + ") is not a runtime image of this version; remove the property, and an image is built automatically");
             }
             return List.of(place);
         }
