@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClassPathHashCache {
     private static final System.Logger LOG = System.getLogger(ClassPathHashCache.class.getName());
-    private static final long TIMESTAMP_RESOLUTION_MILLIS = 2_000;
     private static final int MAX_ENTRIES = 5_000;
 
     /** Matches the URL of something inside a jar, in the forms that Spring Boot uses. */
@@ -54,16 +53,17 @@ public final class ClassPathHashCache {
      *
      * @param name identifies the entry and the way in which it is uploaded
      * @param state changes when the entry's files change
+ * @param isSettled false if the files were so new that they could change without getting another time
      */
-    record Fingerprint(String name, String state, long newestMillis) {
+    record Fingerprint(String name, String state, boolean isSettled) {
         /** @param variant identifies the way in which the entry is uploaded */
         static Fingerprint of(URL place, String variant, PathFingerprint files) {
-            return new Fingerprint(hash(variant + "\n" + place), hash(files.text()), files.newestMillis());
+            return new Fingerprint(hash(variant + "\n" + place), hash(files.text()), files.isSettledAt(System.currentTimeMillis()));
         }
 
         /** Returns the fingerprint of a part of an entry, given the digest of that part. */
         static Fingerprint ofContent(URL place, String part, byte[] digest) {
-            return new Fingerprint(hash(part + "\n" + place), HexFormat.of().formatHex(digest), 0);
+            return new Fingerprint(hash(part + "\n" + place), HexFormat.of().formatHex(digest), true);
         }
 
         private static String hash(String text) {
@@ -114,7 +114,7 @@ public final class ClassPathHashCache {
 
     /** Caches the parts of a class path entry, unless it was modified very recently. */
     void put(@Nullable Fingerprint place, UploadedClassPathEntry stored) {
-        if (place == null || place.newestMillis() > System.currentTimeMillis() - TIMESTAMP_RESOLUTION_MILLIS) {
+        if (place == null || !place.isSettled()) {
             return;
         }
         try {

@@ -1,5 +1,6 @@
 package org.gridspace.grid.upload;
 
+import org.gridspace.common.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -187,7 +188,7 @@ public final class ClassPathUploader {
     }
 
     private static byte[] digestOfEntries(JarFile jar) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         jar.stream()
                 .map(entry -> entry.getName() + " " + entry.getSize() + " " + entry.getCrc() + "\n")
                 .forEach(line -> digest.update(line.getBytes(StandardCharsets.UTF_8)));
@@ -233,7 +234,7 @@ public final class ClassPathUploader {
 
     /** Uploads the part for trusted workers, unless the hosts have it from a time when only other files differed. */
     private Encrypted uploadTrusted(URL place, ClassPathSplitter split) throws IOException {
-        MessageDigest content = sha256();
+        MessageDigest content = Sha256.newDigest();
         split.writeTrusted(new DigestOutputStream(OutputStream.nullOutputStream(), content));
         Fingerprint fingerprint = Fingerprint.ofContent(place, TRUSTED_PART, content.digest());
         Hosts hosts = inputs.blobs().hosts();
@@ -249,13 +250,6 @@ public final class ClassPathUploader {
         return stored;
     }
 
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available, although every JDK must provide it", e);
-        }
-    }
 
     private Encrypted encrypt(String what, ContentWriter content) {
         ContentKey key = ContentKey.random();

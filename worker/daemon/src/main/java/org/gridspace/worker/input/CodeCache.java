@@ -1,5 +1,6 @@
 package org.gridspace.worker.input;
 
+import org.gridspace.common.Sha256;
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.ByteArrayOutputStream;
@@ -114,7 +115,7 @@ public final class CodeCache {
             jar.writeBytes(piece.bytes);
         }
         byte[] bytes = jar.toByteArray();
-        if (!sha256(bytes).equals(sha256)) {
+        if (!Sha256.hexOf(bytes).equals(sha256)) {
             throw new CodeUnavailableException("the jar " + sha256 + " in the space does not match its hash");
         }
         return bytes;
@@ -127,11 +128,4 @@ public final class CodeCache {
                 .thenApply(found -> found.orElse(null));
     }
 
-    private static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
-    }
 }

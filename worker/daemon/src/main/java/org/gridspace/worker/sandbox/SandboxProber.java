@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import org.gridspace.common.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,7 +72,7 @@ final class SandboxProber {
                 }
             }
             byte[] jar = jarOfProbes();
-            sandboxProcess.load(sha256(jar), jar);
+            sandboxProcess.load(Sha256.hexOf(jar), jar);
             if (level == SandboxLevel.PROCESS) {
                 return plan.expectedLimits().isEmpty()
                         ? Optional.empty()
@@ -147,13 +148,6 @@ final class SandboxProber {
         return bytes.toByteArray();
     }
 
-    private static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
-    }
 
     /** Returns a one-line reason why a process could not be started or probed. */
     static String explain(SandboxLevel level, IOException e) {
