@@ -109,8 +109,7 @@ final class PolicyCompiler {
             Map.entry("java.net.SocketPermission", this::socket),
             Map.entry(
                     "java.net.URLPermission",
-                    refuse("is refused: access cannot be restricted to a URL;"
-                            + " grant its host with SocketPermission")),
+                    refuse("is refused: access cannot be restricted to a URL; grant its host with SocketPermission")),
             Map.entry(
                     "java.net.NetPermission",
                     refuse("is refused: it allows changing the network settings of the"
@@ -249,9 +248,8 @@ final class PolicyCompiler {
     }
 
     private static String unknown(String className) {
-        return className.startsWith("java.") || className.startsWith("javax.")
-                ? className + " is refused: the sandbox supports only the permissions of java.base"
-                : "unknown permission class " + className + ": the sandbox supports only the permissions of java.base";
+        return (className.matches("javax?\\..*") ? className + " is refused" : "unknown permission class " + className)
+                + ": the sandbox supports only the permissions of java.base and org.gridspace.policy; check the package and the spelling, as in java.io.FilePermission";
     }
 
     private void file(ParsedPermission entry) throws PolicyProblem {
@@ -283,7 +281,7 @@ final class PolicyCompiler {
     private void socket(ParsedPermission entry) throws PolicyProblem {
         hosts.add(SocketPermissionValidator.check(problems, entry));
         if (hosts.size() > MAX_TARGETS) {
-            throw tooMany(entry, "more than " + MAX_TARGETS + " hosts");
+            throw tooMany(entry, "more than " + MAX_TARGETS + " hosts: remove some");
         }
     }
 
@@ -303,7 +301,9 @@ final class PolicyCompiler {
         }
         boolean isGuarded = target.contains("*") || GUARDED_PROPERTIES.stream().anyMatch(target::startsWith);
         if (isGuarded && actions.contains("write")) {
-            throw problem(entry.targetAt(), "writing '" + target + "' is refused: the sandbox runtime also reads it");
+            throw problem(
+                    entry.targetAt(),
+                    "writing '" + target + "' is refused: the sandbox runtime also reads it; grant only read");
         }
         add(entry, String.join(",", actions));
     }
@@ -318,7 +318,7 @@ final class PolicyCompiler {
             throw problem(
                     entry.targetAt(),
                     "RuntimePermission \"" + target + "\" is refused: "
-                            + (reason == null ? "it is not known to be harmless" : reason));
+                            + (reason == null ? "it is not known to be harmless" : reason) + "; remove it");
         }
         noActions(entry);
         add(entry, "");
@@ -328,7 +328,8 @@ final class PolicyCompiler {
         if (!target(entry).equals("suppressAccessChecks")) {
             throw problem(
                     entry.targetAt(),
-                    "ReflectPermission \"" + target(entry) + "\" is refused: it is not known to be harmless");
+                    "ReflectPermission \"" + target(entry)
+                            + "\" is refused: it is not known to be harmless; only suppressAccessChecks is supported");
         }
         noActions(entry);
         add(entry, "");
@@ -337,7 +338,7 @@ final class PolicyCompiler {
     private void resource(ParsedPermission entry) throws PolicyProblem {
         String target = target(entry);
         if (entry.actions() == null) {
-            throw problem(entry.targetAt(), "ResourcePermission requires an amount");
+            throw problem(entry.targetAt(), "ResourcePermission requires an amount, as in \"memory\", \"512m\"");
         }
         if (target.equals(Resource.MEMORY.label())
                 && entry.actions().known().strip().equalsIgnoreCase(OwnerGrant.SHARE)) {
@@ -367,7 +368,7 @@ final class PolicyCompiler {
                     target + " must be 0, not '" + entry.actions().known() + "': more " + OWNER_ONLY);
         }
         if (limits.put(permission.resource(), permission.amount()) != null) {
-            throw problem(entry.targetAt(), "the limit for '" + target + "' is set twice");
+            throw problem(entry.targetAt(), "the limit for '" + target + "' is set twice: remove one");
         }
     }
 
@@ -393,7 +394,7 @@ final class PolicyCompiler {
 
     private Handler refuse(String reason) {
         return entry -> {
-            throw problem(entry.at(), entry.className() + " " + reason);
+            throw problem(entry.at(), entry.className() + " " + reason + ". Remove this permission");
         };
     }
 

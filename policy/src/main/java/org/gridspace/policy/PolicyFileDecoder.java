@@ -23,14 +23,14 @@ final class PolicyFileDecoder {
         try {
             return decode(bytes(file, name), problems);
         } catch (NoSuchFileException e) {
-            throw new PolicyProblem(name, "there is no such policy file");
+            throw new PolicyProblem(name, "there is no such policy file; check the path");
         } catch (AccessDeniedException e) {
-            throw new PolicyProblem(name, "cannot be read: permission denied");
+            throw new PolicyProblem(name, "cannot be read: permission denied; make it readable for this user");
         } catch (IOException e) {
             throw new PolicyProblem(
                     name,
                     Files.isDirectory(file)
-                            ? "is a directory, not a policy file"
+                            ? "is a directory, not a policy file; add the file's name"
                             : "cannot be read: " + e.getMessage());
         }
     }
@@ -40,7 +40,8 @@ final class PolicyFileDecoder {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(PolicyFile.MAX_BYTES + 1);
             if (bytes.length > PolicyFile.MAX_BYTES) {
-                throw new PolicyProblem(name, "is larger than " + PolicyFile.MAX_BYTES + " bytes");
+                throw new PolicyProblem(
+                        name, "is larger than " + PolicyFile.MAX_BYTES + " bytes, the maximum for a policy file");
             }
             return bytes;
         }
@@ -59,7 +60,7 @@ final class PolicyFileDecoder {
         if (!broken) {
             return decoded;
         }
-        problems.note(PolicyTokenizer.end(decoded), "invalid UTF-8 at this position");
+        problems.note(PolicyTokenizer.end(decoded), "invalid UTF-8 at this position; save the file as UTF-8");
         String rest = StandardCharsets.ISO_8859_1.decode(in).toString();
         if (rest.chars().anyMatch(c -> c < ' ' && !Character.isWhitespace(c))) {
             problems.throwIfAny(); // a binary file, so further messages would be useless

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.FileSystemAlreadyExistsException;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -29,7 +30,9 @@ public final class PolicyLocator {
                 && file.toString().endsWith(".policy")
                 && PolicyLocator.class.getResource(file.toString()) != null;
         return "policy file not found: " + file
-                + (isBundled ? "; the bundled policies are in the directory policy of Gridspace's installation" : "");
+                + (isBundled
+                        ? "; the bundled policies are in the directory policy of Gridspace's installation"
+                        : Files.isDirectory(file) ? " is a directory; add the file's name" : "; check the path");
     }
 
     /**

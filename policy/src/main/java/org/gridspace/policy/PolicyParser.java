@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * and resumes at the next permission or grant. Confined to one parse.
  */
 final class PolicyParser {
-    private static final String UNSIGNED = " is refused: signed code is not supported in a sandbox";
+    private static final String UNSIGNED = " is refused: signed code is not supported in a sandbox; remove it";
 
     private static final List<String> OWNER = List.of(OwnerPrincipal.class.getName(), OwnerPrincipal.SELF);
 

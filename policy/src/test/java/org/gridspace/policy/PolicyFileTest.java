@@ -124,7 +124,7 @@ class PolicyFileTest {
         Path missing = dir.resolve("none.policy");
         assertThatThrownBy(() -> PolicyFile.read(missing))
                 .isInstanceOf(PolicyProblem.class)
-                .hasMessage(missing + ": there is no such policy file");
+                .hasMessage(missing + ": there is no such policy file; check the path");
     }
 
     @Test
@@ -133,11 +133,12 @@ class PolicyFileTest {
         Path binary = Files.write(dir.resolve("b.policy"), new byte[] {(byte) 0xff, (byte) 0xfe, 0x41});
         assertThatThrownBy(() -> PolicyFile.read(binary))
                 .isInstanceOf(PolicyProblem.class)
-                .hasMessage(binary + ":1:1: invalid UTF-8 at this position");
+                .hasMessage(binary + ":1:1: invalid UTF-8 at this position; save the file as UTF-8");
         Path latin = Files.write(
                 dir.resolve("latin.policy"), "grant {\r\n // Z\u00fcrich".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> PolicyFile.read(latin)).hasMessageStartingWith(latin + ":2:6: invalid UTF-8");
-        assertThatThrownBy(() -> PolicyFile.read(dir)).hasMessage(dir + ": is a directory, not a policy file");
+        assertThatThrownBy(() -> PolicyFile.read(dir))
+                .hasMessage(dir + ": is a directory, not a policy file; add the file's name");
     }
 
     @Test

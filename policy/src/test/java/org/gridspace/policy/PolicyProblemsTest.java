@@ -135,7 +135,10 @@ class PolicyProblemsTest {
     @Test
     void read_textInAnotherEncoding_saysSoAndTheRest() throws Exception {
         byte[] latin = "grant { // Z\u00fcrich\n permission a.B;};".getBytes(StandardCharsets.ISO_8859_1);
-        assertThat(problems(latin)).hasSize(2).first().isEqualTo("p:1:13: invalid UTF-8 at this position");
+        assertThat(problems(latin))
+                .hasSize(2)
+                .first()
+                .isEqualTo("p:1:13: invalid UTF-8 at this position; save the file as UTF-8");
     }
 
     @Test
