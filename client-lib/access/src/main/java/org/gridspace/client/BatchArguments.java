@@ -61,7 +61,7 @@ final class BatchArguments {
 
     static Entry requireEntry(@Nullable Entry entry) {
         if (entry == null) {
-            throw new NullPointerException("the entry to write is null");
+            throw new NullPointerException("the entry to write is null; null is valid only as a template");
         }
         return entry;
     }

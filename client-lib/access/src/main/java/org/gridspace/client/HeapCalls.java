@@ -271,7 +271,7 @@ public final class HeapCalls implements HeapPort {
 
     private SpaceClient client() {
         if (closed) {
-            throw unreachable(new ConnectException("the grid was closed"));
+            throw unreachable(new ConnectException("the grid was closed (use its objects only before close)"));
         }
         try {
             return source.client();

@@ -15,7 +15,8 @@ final class JiniDurations {
             return 0;
         }
         if (millis < 0) {
-            throw new IllegalArgumentException("the lease duration must not be negative: " + millis);
+            throw new IllegalArgumentException("the lease duration must not be negative: " + millis
+                    + "; use a positive one, Lease.ANY or Lease.FOREVER");
         }
         return millis;
     }
@@ -23,7 +24,7 @@ final class JiniDurations {
     /** Converts a lease duration to its wire form like {@link #lease}, but rejects 0. */
     static long positiveLease(long millis) {
         if (millis == 0) {
-            throw new IllegalArgumentException("the lease duration must not be 0 ms");
+            throw new IllegalArgumentException("the lease duration must not be 0 ms; use a positive one");
         }
         return lease(millis);
     }
@@ -39,7 +40,8 @@ final class JiniDurations {
     /** Checks that a timeout is not negative and returns it. */
     static long timeout(long millis) {
         if (millis < 0) {
-            throw new IllegalArgumentException("the timeout must not be negative: " + millis);
+            throw new IllegalArgumentException("the timeout must not be negative: " + millis
+                    + "; use 0 not to wait, or Long.MAX_VALUE to wait forever");
         }
         return millis;
     }

@@ -144,8 +144,8 @@ public final class Query<T> {
         public Query<T> is(Object wanted) {
             byte[] encoded = value.encode(wanted);
             if (values[index] != null && !Arrays.equals(values[index], encoded)) {
-                throw new IllegalArgumentException(
-                        "the query already requires " + value + " to equal a different value");
+                throw new IllegalArgumentException("the query already requires " + value
+                        + " to equal a different value; use one query for each value");
             }
             byte[] @Nullable [] more = values.clone();
             more[index] = encoded;

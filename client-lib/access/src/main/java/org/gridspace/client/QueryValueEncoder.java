@@ -23,7 +23,7 @@ record QueryValueEncoder(String name, Class<?> type) {
         Object fitting = value instanceof Number number ? fitting(number, boxed) : value;
         if (!boxed.isInstance(fitting)) {
             throw new IllegalArgumentException(name + " is a " + boxed.getName() + " and cannot be compared with a "
-                    + value.getClass().getName());
+                    + value.getClass().getName() + "; pass a value of the field's type");
         }
         return SpaceClients.codec().encode(fitting);
     }
@@ -66,7 +66,9 @@ record QueryValueEncoder(String name, Class<?> type) {
             return converted(exact, boxed, value);
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException(
-                    name + " is a " + boxed.getName() + ", and " + value + " is out of range", e);
+                    name + " is a " + boxed.getName() + ", and " + value
+                            + " is out of range; pass a value of the field's type",
+                    e);
         }
     }
 

@@ -73,7 +73,7 @@ final class RemoteTypedSpace implements TypedSpace {
 
     private static PackedEntry pack(Object entry) {
         if (entry == null) {
-            throw new IllegalArgumentException("the entry to write is null");
+            throw new IllegalArgumentException("the entry to write is null; pass a record or an Entry");
         }
         return SpaceClients.codec().packObject(entry);
     }
@@ -265,7 +265,7 @@ final class RemoteTypedSpace implements TypedSpace {
     private long transactionLease(Duration lease) {
         if (transaction != 0) {
             throw new IllegalStateException("this view of the space already belongs to a transaction;"
-                    + " nested transactions are not supported");
+                    + " nested transactions are not supported. Call begin on the space itself");
         }
         return lease(lease);
     }

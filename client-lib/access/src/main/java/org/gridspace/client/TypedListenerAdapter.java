@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import java.util.Objects;
 import org.gridspace.client.session.EventReceiver;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.SessionLost;
@@ -17,7 +18,7 @@ final class TypedListenerAdapter<T> implements EventReceiver {
 
     TypedListenerAdapter(QuerySet<T> queries, TypedSpace.Listener<? super T> listener) {
         this.queries = queries;
-        this.listener = listener;
+        this.listener = Objects.requireNonNull(listener, "listener must not be null");
     }
 
     /** Stops calling the listener. */

@@ -24,7 +24,7 @@ public final class ByteSizes {
         try {
             return bytes(text).longValueExact();
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException("the size '" + text + "' is too large", e);
+            throw new IllegalArgumentException("the size '" + text + "' is too large; check its unit", e);
         }
     }
 

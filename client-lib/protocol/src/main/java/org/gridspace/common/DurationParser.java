@@ -100,7 +100,7 @@ public final class DurationParser {
     private static Duration checked(String text, BigDecimal nanos) {
         BigDecimal[] millisAndNanos = nanos.divideAndRemainder(BigDecimal.valueOf(1_000_000));
         if (millisAndNanos[0].compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw new IllegalArgumentException("the duration '" + text + "' is too long");
+            throw new IllegalArgumentException("the duration '" + text + "' is too long; check its unit");
         }
         return Duration.ofMillis(millisAndNanos[0].longValue()).plusNanos(millisAndNanos[1].longValue());
     }

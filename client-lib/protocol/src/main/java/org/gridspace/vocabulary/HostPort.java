@@ -30,10 +30,11 @@ public record HostPort(String host, int port) {
         }
         boolean isName = !host.isEmpty() && host.indexOf(':') < 0;
         if (ILLEGAL_HOST_CHARACTERS.matcher(host).find() || !isName && !isIpv6(host)) {
-            throw new IllegalArgumentException("Invalid host: '" + host + "'");
+            throw new IllegalArgumentException(
+                    "Invalid host: '" + host + "'; use a host name or an IP address, without a scheme or path");
         }
         if (port < 0 || port > MAX_PORT) {
-            throw new IllegalArgumentException("Invalid port: " + port);
+            throw new IllegalArgumentException("Invalid port: " + port + "; the range is 0 to 65535");
         }
     }
 

@@ -281,6 +281,6 @@ class HeapCallsTest {
         assertThatThrownBy(() -> enter(calls, 0))
                 .isInstanceOf(HeapFailure.class)
                 .hasMessage("cannot reach the space: no connection to " + server.address()
-                        + ": Connection refused; nothing happened");
+                        + ": Connection refused (check that the space or grid is open); nothing happened");
     }
 }

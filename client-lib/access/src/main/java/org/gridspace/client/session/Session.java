@@ -590,6 +590,7 @@ public final class Session {
     private ConnectException neverSent() {
         Exception reason = endReason();
         String why = reason == null ? "the client was closed" : String.valueOf(reason.getMessage());
-        return new ConnectException("no connection to " + space + ": " + why + "; nothing happened", reason);
+        String hint = reason instanceof java.net.ConnectException ? " (check that the space or grid is open)" : "";
+        return new ConnectException("no connection to " + space + ": " + why + hint + "; nothing happened", reason);
     }
 }

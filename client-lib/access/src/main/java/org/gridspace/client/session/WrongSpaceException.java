@@ -12,6 +12,6 @@ final class WrongSpaceException extends SessionUnavailableException {
 
     WrongSpaceException(Endpoint address, UUID found) {
         super("expected the space " + address + " with ID " + address.spaceId()
-                + ", but found a different space with ID " + found);
+                + ", but found a different space with ID " + found + "; look the space up again");
     }
 }

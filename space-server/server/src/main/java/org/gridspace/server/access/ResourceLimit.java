@@ -89,7 +89,7 @@ public enum ResourceLimit {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "'" + word + "' is not a limit; expected one of " + Arrays.toString(values())));
         if (limits.put(limit, limit.amount(halves[1])) != null) {
-            throw new IllegalArgumentException("'" + limit + "' is given twice");
+            throw new IllegalArgumentException("'" + limit + "' is given twice; remove one");
         }
         return true;
     }

@@ -9,6 +9,6 @@ public final class ChunkStoreFullException extends IOException {
     ChunkStoreFullException(long kept, long free) {
         super("not enough disk space on the host for large inputs, captured objects and results: they use "
                 + (kept >> 20) + " MiB and may take at most half of the disk space available to them; " + (free >> 20)
-                + " MiB are free");
+                + " MiB are free. Free some disk space on the host");
     }
 }

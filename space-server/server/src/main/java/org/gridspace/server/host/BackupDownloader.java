@@ -81,8 +81,8 @@ public record BackupDownloader(SpaceControl host, long timeoutMillis) {
         try {
             return task.get(timeoutMillis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new RemoteException(
-                    "the space's host did not respond within " + timeoutMillis + " ms; the backup is incomplete");
+            throw new RemoteException("the space's host did not respond within " + timeoutMillis
+                    + " ms; the backup is incomplete. Try again with a longer --timeout");
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
         } catch (InterruptedException e) {

@@ -136,7 +136,7 @@ final class HostAdminService implements SpaceControl, AutoCloseable {
         } catch (ExecutionException | TimeoutException | CancellationException e) {
             LOG.log(Level.DEBUG, "rejected an admin call because this host is not the leader");
         }
-        throw new NoSuchObjectException("this host is not the leader of the space");
+        throw new NoSuchObjectException("this host is not the leader of the space; look the space up again");
     }
 
     private AttributeAdmin join() throws NoSuchObjectException {

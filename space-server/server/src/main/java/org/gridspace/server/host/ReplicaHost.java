@@ -280,7 +280,9 @@ final class ReplicaHost implements AutoCloseable {
     private RatisLog invited(SpaceServer own, UUID space) throws IOException {
         Optional<String> name = nameOf(space);
         if (name.isEmpty()) {
-            throw new IOException("space " + space + " is not registered with any tracker");
+            throw new IOException(
+                    "space " + space
+                            + " is not registered with any tracker that this host uses; give all of its hosts the same --tracker");
         }
         var log = new CompletableFuture<RatisLog>();
         kept.addGuest(space, name.get());

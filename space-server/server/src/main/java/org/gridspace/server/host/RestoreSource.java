@@ -39,7 +39,7 @@ public record RestoreSource(RestoredSpaceState seed, String otherHosts) {
                         source.toString(),
                         null,
                         spaces.isEmpty()
-                                ? "not a backup file, nor a host's data directory (--data)"
+                                ? "not a backup file, nor a host's data directory (--data); check the path"
                                 : "the directory stores several spaces, but none is named " + name + ": "
                                         + String.join(", ", spaces.values())));
         OfflineSpaceState stored = OfflineSpaceState.read(source, chosen);

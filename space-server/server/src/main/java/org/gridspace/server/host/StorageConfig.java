@@ -27,8 +27,8 @@ public record StorageConfig(
                     + " tolerates no additional host failures");
         }
         if (replaceAfter.isNegative() || replaceAfter.isZero()) {
-            throw new IllegalArgumentException(
-                    "The time after which a host is replaced must be positive, but is " + replaceAfter);
+            throw new IllegalArgumentException("The time after which a host is replaced must be positive, but is "
+                    + replaceAfter.toMillis() + " ms (--replace-after)");
         }
     }
 
