@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -183,7 +184,8 @@ public final class GridFile implements Serializable {
         try {
             return access.run();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            boolean namesOnlyPath = e instanceof FileSystemException file && file.getReason() == null;
+            throw new UncheckedIOException(e + (namesOnlyPath ? "; check the path and its permissions" : ""), e);
         }
     }
 
