@@ -180,7 +180,7 @@ public record JobOptions(
          * @return this builder
          */
         public Builder resource(String name, byte[] bytes) {
-            resources.put(name, bytes);
+            resources.put(name, Objects.requireNonNull(bytes, "bytes must not be null"));
             return this;
         }
 
@@ -211,7 +211,7 @@ public record JobOptions(
          * @return this builder
          */
         public Builder sandbox(SandboxDemand weakest) {
-            sandbox = weakest;
+            sandbox = Objects.requireNonNull(weakest, "weakest must not be null");
             return this;
         }
 
@@ -343,7 +343,8 @@ public record JobOptions(
          */
         @SuppressWarnings("unchecked")
         public <T> Builder quorum(int owners, BiPredicate<T, T> agree) {
-            same = (BiPredicate<@Nullable Object, @Nullable Object>) Objects.requireNonNull(agree);
+            same = (BiPredicate<@Nullable Object, @Nullable Object>)
+                    Objects.requireNonNull(agree, "agree must not be null");
             return quorum(owners);
         }
 
@@ -489,7 +490,7 @@ public record JobOptions(
             for (String name : names) {
                 if (name.contains("=")) {
                     throw new IllegalArgumentException(
-                            "env takes the name of one of the program's environment variables, without a value");
+                            "env takes the name of one of the program's environment variables, without a value; remove the part from '=' on");
                 }
                 variables.add(name);
             }
@@ -551,7 +552,10 @@ public record JobOptions(
          * @return this builder
          */
         public Builder cache(String name, String dataVersion) {
-            return cache(new CacheSettings(name, Objects.requireNonNull(dataVersion), CacheSettings.Rules.PLAIN));
+            return cache(new CacheSettings(
+                    name,
+                    Objects.requireNonNull(dataVersion, "dataVersion must not be null"),
+                    CacheSettings.Rules.PLAIN));
         }
 
         /** Sets a cache with rules of its own. */

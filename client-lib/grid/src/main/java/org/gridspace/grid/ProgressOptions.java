@@ -29,7 +29,9 @@ public record ProgressOptions(@Nullable String label, List<Consumer<? super Prog
     ProgressOptions withListener(Consumer<? super Progress> listener) {
         return new ProgressOptions(
                 label,
-                Stream.<Consumer<? super Progress>>concat(listeners.stream(), Stream.of(listener))
+                Stream.<Consumer<? super Progress>>concat(
+                                listeners.stream(),
+                                Stream.of(Objects.requireNonNull(listener, "listener must not be null")))
                         .toList());
     }
 

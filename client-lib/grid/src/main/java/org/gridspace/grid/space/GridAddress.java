@@ -2,6 +2,7 @@ package org.gridspace.grid.space;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gridspace.discovery.Gossip;
@@ -21,7 +22,7 @@ public record GridAddress(String host, int port, @Nullable String space, boolean
     private static final Pattern FORM = Pattern.compile("(?:jini|peer)://([^/?#]+)(/[^/?#]*)?");
 
     public static GridAddress parse(String text) {
-        Matcher parts = FORM.matcher(text);
+        Matcher parts = FORM.matcher(Objects.requireNonNull(text, "the address must not be null"));
         if (!parts.matches()) {
             throw malformed(text, "");
         }
@@ -34,7 +35,7 @@ public record GridAddress(String host, int port, @Nullable String space, boolean
             throw malformed(text, ": " + e.getMessage());
         }
         if (hostPort.port() == 0) {
-            throw malformed(text, ": port 0 is not allowed");
+            throw malformed(text, ": port 0 is not allowed; use 1 to 65535");
         }
         return new GridAddress(hostPort.host(), hostPort.port(), space(parts.group(2), text), isPeer);
     }
