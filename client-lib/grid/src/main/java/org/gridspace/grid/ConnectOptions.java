@@ -108,7 +108,7 @@ public record ConnectOptions(
          * @return this builder
          */
         public Builder credentials(Path directory) {
-            credentials = Objects.requireNonNull(directory, "directory");
+            credentials = Objects.requireNonNull(directory, "directory must not be null");
             return this;
         }
 

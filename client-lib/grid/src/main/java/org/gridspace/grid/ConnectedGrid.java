@@ -131,7 +131,7 @@ final class ConnectedGrid implements HostedGrid {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Cannot load the owner secret of this user, so workers will"
-                            + " treat this program''s jobs as untrusted: {0}",
+                            + " treat this program''s jobs as untrusted: {0}. Make it readable by this user only, or delete it",
                     e.toString());
             return null;
         }

@@ -64,7 +64,7 @@ public interface HostedGrid extends Grid {
             return new ConnectedGrid(
                     new CurrentSpace(space, client, null), secret, onCode, null, WorkerPlacement.IN_PROCESS);
         } catch (RemoteException e) {
-            throw new GridUnavailable("cannot reach the space: " + e.getMessage(), e);
+            throw new GridUnavailable("cannot reach the space: " + e.getMessage() + "; check that it is running", e);
         }
     }
 

@@ -337,9 +337,9 @@ final class JobMaster {
             @Nullable ReferencedSharedObjects mentions,
             @Nullable TaskRecorder recorder) {
         if (packed.bytes().length > QueuedTaskEntry.MAX_BYTES) {
-            throw new IllegalArgumentException(
-                    "the serialized task has " + packed.bytes().length + " bytes; the limit is "
-                            + QueuedTaskEntry.MAX_BYTES + " while any of the space's hosts runs the previous release");
+            throw new IllegalArgumentException("the serialized task has " + packed.bytes().length
+                    + " bytes; the limit is " + QueuedTaskEntry.MAX_BYTES
+                    + " while any of the space's hosts runs the previous release. Upgrade the hosts, or capture less");
         }
         if (packed.usesSharedObjects() && options.scheduling().needs().quorum() > 1) {
             throw new IllegalArgumentException("a task that uses shared objects cannot run under a quorum,"
@@ -432,7 +432,7 @@ final class JobMaster {
         @Override
         public void onCancelled() {
             Runnable ending = () -> {
-                lifecycle.shutdown("it was cancelled");
+                lifecycle.shutdown("it was cancelled; submit them to a new executor");
                 abandon();
             };
             DaemonThreads.start("gridspace-cancel-" + name, ending);

@@ -47,8 +47,8 @@ final class LazyMapping<R extends @Nullable Object> implements Mapping<R> {
 
     LazyMapping(MapJobContext target, Stream<?> source, GridFunction<?, ? extends R> function) {
         this.target = target;
-        this.source = Objects.requireNonNull(source);
-        this.function = Objects.requireNonNull(function);
+        this.source = Objects.requireNonNull(source, "elements must not be null");
+        this.function = Objects.requireNonNull(function, "function must not be null");
         classes.add(function.getClass());
     }
 
@@ -56,7 +56,7 @@ final class LazyMapping<R extends @Nullable Object> implements Mapping<R> {
     @SuppressWarnings("unchecked") // the chain returns what its second function returns
     public <V extends @Nullable Object> Mapping<V> map(GridFunction<? super R, ? extends V> next) {
         requireUnstarted();
-        GridFunction<?, ?> chain = new ChainedFunction(function, Objects.requireNonNull(next));
+        GridFunction<?, ?> chain = new ChainedFunction(function, Objects.requireNonNull(next, "next must not be null"));
         var chained = new LazyMapping<V>(target, source, (GridFunction<?, V>) chain);
         chained.classes.addAll(classes);
         chained.classes.add(next.getClass());

@@ -151,8 +151,8 @@ final class NamedHeapRegistry {
             return present;
         }
         if (namedHeap.isBeingCreatedByCurrentThread()) {
-            throw new IllegalStateException(
-                    "the supplier that creates the shared object " + name + " requests that same object");
+            throw new IllegalStateException("the supplier that creates the shared object " + name
+                    + " requests that same object; create it with new instead");
         }
         return namedHeap.find(qualifiedName, calls, first);
     }

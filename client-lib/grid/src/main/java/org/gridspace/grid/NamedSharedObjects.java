@@ -29,8 +29,8 @@ final class NamedSharedObjects {
 
     private static <T> T checked(String name, Class<T> type, HeapObject found) {
         if (!type.isInstance(found)) {
-            throw new ClassCastException(
-                    "the shared object " + name + " is a " + found.getClass().getName() + ", not a " + type.getName());
+            throw new ClassCastException("the shared object " + name + " is a "
+                    + found.getClass().getName() + ", not a " + type.getName() + "; use that type, or another name");
         }
         return type.cast(found);
     }

@@ -195,7 +195,8 @@ final class SpaceLock implements GridLock {
     private HeldLock mine() {
         @Nullable HeldLock mine = locks.mine(name);
         if (mine == null) {
-            throw new IllegalMonitorStateException("the lock " + name + " is not held by this thread");
+            throw new IllegalMonitorStateException(
+                    "the lock " + name + " is not held by this thread; call lock() first");
         }
         return mine;
     }

@@ -103,7 +103,7 @@ public final class Workers {
      * @return the workers
      */
     public static Workers command(String... words) {
-        require(words.length >= 1, "the command that starts a worker is empty");
+        require(words.length >= 1, "the command that starts a worker is empty; pass the program and its arguments");
         return of(Kind.COMMAND, List.of(words));
     }
 
@@ -210,7 +210,8 @@ public final class Workers {
             require(Files.size(file) <= MAX_POLICY_BYTES, "the policy file " + file + " is larger than 256 KiB");
             return with(Key.POLICY, TextFileDecoder.toText(Files.readAllBytes(file)));
         } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read the policy file " + file + ": " + e, e);
+            throw new IllegalArgumentException(
+                    "cannot read the policy file " + file + "; check the path and its permissions", e);
         }
     }
 

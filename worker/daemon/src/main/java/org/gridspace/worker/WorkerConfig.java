@@ -68,11 +68,13 @@ public record WorkerConfig(
             throw new IllegalArgumentException("only a worker that serves one program can weaken the sandbox");
         }
         if (hold.compareTo(Duration.ofSeconds(1)) < 0) {
-            throw new IllegalArgumentException("the task lease must be at least 1 second, not " + hold);
+            throw new IllegalArgumentException(
+                    "the task lease must be at least 1 second, not " + hold.toMillis() + " ms (--hold)");
         }
         if (memory < MachineMemory.MIN_BYTES) {
-            throw new IllegalArgumentException("a worker's memory limit must be at least "
-                    + (MachineMemory.MIN_BYTES >> 20) + " MiB, not " + memory + " bytes");
+            throw new IllegalArgumentException(
+                    "a worker's memory limit must be at least " + (MachineMemory.MIN_BYTES >> 20) + " MiB, not "
+                            + memory + " bytes; write a size with a unit, such as 4g");
         }
     }
 

@@ -149,7 +149,7 @@ class JobReportTest {
             }
             assertThatThrownBy(() -> pool.submit(Talking.lines(1)))
                     .isInstanceOf(RejectedExecutionException.class)
-                    .hasMessage("job long does not accept new tasks: it was cancelled");
+                    .hasMessage("job long does not accept new tasks: it was cancelled; submit them to a new executor");
             assertThat(pool.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
             await().atMost(PATIENCE)

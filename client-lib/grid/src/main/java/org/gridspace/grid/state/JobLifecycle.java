@@ -262,7 +262,7 @@ public final class JobLifecycle {
 
     /** Stops accepting tasks. */
     public void shutdown() {
-        shutdown("it has been shut down");
+        shutdown("it has been shut down; submit them before the executor or its grid is closed");
     }
 
     /** Stops accepting tasks. The reason is included in the exception that rejects later submissions. */

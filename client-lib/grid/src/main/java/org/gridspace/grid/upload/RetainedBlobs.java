@@ -455,7 +455,7 @@ public final class RetainedBlobs implements AutoCloseable {
     }
 
     private static GridUnavailable unrecoverable(Blob blob, String why, @Nullable Throwable cause) {
-        return new GridUnavailable("the space has lost " + blob.what + ", and " + why, cause);
+        return new GridUnavailable("the space has lost " + blob.what + ", and " + why + "; run the job again", cause);
     }
 
     /**

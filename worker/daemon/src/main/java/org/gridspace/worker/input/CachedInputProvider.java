@@ -142,7 +142,8 @@ public final class CachedInputProvider implements InputProvider {
 
     /** Validates the entry, whose content is untrusted. */
     private static InputCache.InputKey wanted(String name, Optional<InputEntry> found) {
-        InputEntry entry = found.orElseThrow(() -> new IllegalArgumentException("the job has no input with this name"));
+        InputEntry entry = found.orElseThrow(() ->
+                new IllegalArgumentException("the job has no input with this name; add it with the job option input"));
         Long length = entry.length;
         if (length == null || entry.root == null) {
             throw new IllegalArgumentException("the job's record of this input does not say where its data is stored");

@@ -20,7 +20,8 @@ public record LocalInputProvider(Lookup lookup) implements InputProvider {
                     ? new Reply.Refused(
                             request.sequence(),
                             Refusal.BAD_REQUEST,
-                            "input \"" + request.input() + "\": the job has no input with this name")
+                            "input \"" + request.input()
+                                    + "\": the job has no input with this name; add it with the job option input")
                     : new Reply.InputIs(request.sequence(), path);
         });
     }

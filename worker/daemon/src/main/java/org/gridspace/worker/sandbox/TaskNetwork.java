@@ -120,7 +120,7 @@ record TaskNetwork(
                     host.at().line(),
                     host.at().column(),
                     "cannot resolve '" + host.host() + "': granted hosts are resolved when the worker starts,"
-                            + " because tasks have no name service");
+                            + " because tasks have no name service. Correct the name, or grant an IP address");
         }
         return addresses;
     }
