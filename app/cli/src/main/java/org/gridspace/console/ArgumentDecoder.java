@@ -69,7 +69,7 @@ final class ArgumentDecoder {
                 .findFirst()
                 .map(word -> "cannot decode the argument '" + word
                         + "': it is not valid in UTF-8 or in this locale's encoding, "
-                        + System.getProperty("sun.jnu.encoding"));
+                        + System.getProperty("sun.jnu.encoding") + "; convert it to UTF-8");
     }
 
     private static boolean isDamaged(String word) {

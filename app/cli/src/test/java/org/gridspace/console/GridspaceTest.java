@@ -89,7 +89,7 @@ class GridspaceTest {
                 Arguments.of("frobnicate", "gridspace: unknown command 'frobnicate'; run `gridspace help` for a list"),
                 Arguments.of("spaec render", "gridspace: unknown command 'spaec'; did you mean 'space'?"),
                 Arguments.of("help spaec", "gridspace help: unknown command 'spaec'; did you mean 'space'?"),
-                Arguments.of("--jsn", "gridspace: unknown option '--jsn'"),
+                Arguments.of("--jsn", "gridspace: unknown option '--jsn'; see `gridspace --help`"),
                 Arguments.of("ls --jsn", "gridspace ls: unknown option '--jsn'; did you mean '--json'?"));
     }
 
@@ -97,13 +97,12 @@ class GridspaceTest {
         return Stream.of(
                 Arguments.of(
                         "space --prot=1 render", "gridspace space: unknown option '--prot'; did you mean '--port'?"),
-                Arguments.of("space", "gridspace space: missing NAME"),
-                Arguments.of("space a b", "gridspace space: unexpected argument 'b'"),
+                Arguments.of("space", "gridspace space: missing NAME; see `gridspace space --help`"),
+                Arguments.of("space a b", "gridspace space: unexpected argument 'b'; see `gridspace space --help`"),
                 Arguments.of(
                         "space a --port 65536",
                         "gridspace space: --port 65536: must be between 0 (any free port) and 65535"),
-                Arguments.of(
-                        "space a --port x", "gridspace space: Invalid value for option '--port': 'x' is not an int"),
+                Arguments.of("space a --port x", "gridspace space: --port: 'x' is not an integer"),
                 Arguments.of(
                         "space a --data d --durability memory",
                         "gridspace space: --durability memory cannot be combined with --data d; remove one of them"),
@@ -114,7 +113,8 @@ class GridspaceTest {
                 Arguments.of("space a --replicas 3", "gridspace space: --replicas 3 requires --data DIR"),
                 Arguments.of("space a --replicas 0", "gridspace space: --replicas 0: must be 1, 3, 5 or 7"),
                 Arguments.of("space a --data d --replicas 2", "gridspace space: --replicas 2: must be 1, 3, 5 or 7"),
-                Arguments.of("worker --policy", "gridspace worker: missing --policy FILE"),
+                Arguments.of(
+                        "worker --policy", "gridspace worker: missing --policy FILE; see `gridspace worker --help`"),
                 Arguments.of(
                         "worker --policy p --slots 0", "gridspace worker: a worker must have 1 to 512 slots, not 0"),
                 Arguments.of(
@@ -154,13 +154,15 @@ class GridspaceTest {
                         "bench trivial --tasks 5",
                         "gridspace bench: --tasks requires the row scale-large; for the task rows, use --size"),
                 Arguments.of("bench --size 0", "gridspace bench: --size 0.0: must be greater than 0 and at most 100"),
-                Arguments.of("read a", "gridspace read: missing CLASS"),
+                Arguments.of("read a", "gridspace read: missing CLASS; see `gridspace read --help`"),
                 Arguments.of("read a C x", "gridspace read: 'x' is not of the form field=type:value"),
                 Arguments.of("take a C x=5", "gridspace take: 'x=5' is not of the form field=type:value"),
-                Arguments.of("take a C x=int:5 x=int:6", "gridspace take: field 'x' is specified more than once"),
+                Arguments.of(
+                        "take a C x=int:5 x=int:6",
+                        "gridspace take: field 'x' is specified more than once; specify it once"),
                 Arguments.of("read a C --timeout -1", "gridspace read: --timeout -1: must not be negative"),
                 Arguments.of("write a C --lease 0", "gridspace write: --lease 0: must be at least 1 ms"),
-                Arguments.of("new", "gridspace new: missing DIR"),
+                Arguments.of("new", "gridspace new: missing DIR; see `gridspace new --help`"),
                 Arguments.of("new /", "gridspace new: / is not empty; choose another name"),
                 Arguments.of("new pom.xml", "gridspace new: pom.xml is a file; choose another name"),
                 Arguments.of(
@@ -168,14 +170,16 @@ class GridspaceTest {
                         "gridspace demo: unknown example 'dance'; available examples: drift, film, kmeans, life, nbody, primes, raytracer, textstats, thumbnails"),
                 Arguments.of("demo raytracr", "gridspace demo: unknown example 'raytracr'; did you mean 'raytracer'?"),
                 Arguments.of("demo --workers 0", "gridspace demo: --workers 0: must be at least 1"),
-                Arguments.of("run", "gridspace run: missing PROGRAM"),
+                Arguments.of("run", "gridspace run: missing PROGRAM; see `gridspace run --help`"),
                 Arguments.of(
                         "run src",
                         "gridspace run: src is a directory; specify a jar or the source file with the main method (the other source files are found automatically)"),
                 Arguments.of(
                         "ls --tracker [::1",
                         "gridspace ls: --tracker: Expected HOST:PORT, but got '[::1'; put an IPv6 address in brackets, as in [::1]:4160"),
-                Arguments.of("ls --tracker a/b", "gridspace ls: --tracker: Invalid host: 'a/b'"));
+                Arguments.of(
+                        "ls --tracker a/b",
+                        "gridspace ls: --tracker: Invalid host: 'a/b'; use a host name or an IP address, without a scheme or path"));
     }
 
     @ParameterizedTest
@@ -221,7 +225,8 @@ class GridspaceTest {
     @Test
     void worker_missingPolicyFile_endsWithThree() {
         Ran ran = Ran.gridspace("worker", NOBODY, "--policy", "/nowhere/strict.policy");
-        assertThat(ran.errorLines()).containsExactly("gridspace worker: policy file not found: /nowhere/strict.policy");
+        assertThat(ran.errorLines())
+                .containsExactly("gridspace worker: policy file not found: /nowhere/strict.policy; check the path");
         assertThat(ran.exitCode()).isEqualTo(3);
     }
 
@@ -257,7 +262,8 @@ class GridspaceTest {
     @Test
     void execute_failureWithVerbose_addsTheStackTrace() {
         Ran ran = Ran.gridspace("worker", NOBODY, "--policy", "/nowhere/strict.policy", "--verbose");
-        assertThat(ran.errorLines()).startsWith("gridspace worker: policy file not found: /nowhere/strict.policy");
+        assertThat(ran.errorLines())
+                .startsWith("gridspace worker: policy file not found: /nowhere/strict.policy; check the path");
         assertThat(ran.err()).contains("\tat org.gridspace.console.command.WorkerCommand.call");
     }
 }

@@ -234,7 +234,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
 
     private OnDemandTracker startTracker() {
         if (closed) {
-            throw new GridUnavailable("the embedded grid is closed");
+            throw new GridUnavailable("the embedded grid is closed; start a new one");
         }
         try {
             OnDemandTracker started = OnDemandTracker.start(space, identity.asPrivate());

@@ -57,7 +57,7 @@ public final class AccessCommand extends BaseCommand {
             String text = client.onlooker().access(next).get();
             if (client.credentials() == null) {
                 err().println("gridspace access: this grid has no credentials, so the rules are"
-                        + " not enforced and everyone has full access");
+                        + " not enforced and everyone has full access; to secure the grid, run `gridspace keys init`");
             }
             if (output.json()) {
                 Json.print(out(), Json.object("space", space, "text", text));
@@ -70,6 +70,9 @@ public final class AccessCommand extends BaseCommand {
     }
 
     private String readAndValidate(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw UsageErrors.of(file + " is a directory; name the file with the rules");
+        }
         byte[] bytes;
         try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file)) {
             bytes = in.readNBytes(4 * WireLimits.ACCESS_CHARS);

@@ -46,7 +46,7 @@ record FieldArgument(String name, String typeName, String text) {
         Set<String> names = new HashSet<>();
         for (FieldArgument field : fields) {
             if (!names.add(field.name())) {
-                throw UsageErrors.of("field '" + field.name() + "' is specified more than once");
+                throw UsageErrors.of("field '" + field.name() + "' is specified more than once; specify it once");
             }
         }
         return fields;

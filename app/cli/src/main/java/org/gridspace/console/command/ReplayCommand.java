@@ -93,7 +93,7 @@ public final class ReplayCommand extends BaseCommand {
         List<URL> places = new ArrayList<>();
         for (String entry : given.split(File.pathSeparator, -1)) {
             if (!Files.exists(Path.of(entry))) {
-                throw UsageErrors.of("no such file: " + entry);
+                throw UsageErrors.of("no such file: " + entry + "; check the path after --code");
             }
             places.add(Path.of(entry).toUri().toURL());
         }

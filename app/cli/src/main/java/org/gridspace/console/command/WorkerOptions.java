@@ -83,8 +83,10 @@ final class WorkerOptions {
         Integer count = slots;
         WorkerConfig counted = count == null ? held : UsageErrors.validate(() -> held.withSlots(count));
         String size = memory;
-        WorkerConfig config =
-                size == null ? counted : UsageErrors.validate(() -> counted.withMemory(ByteSizes.parse(size)));
+        WorkerConfig config = size == null
+                ? counted
+                : UsageErrors.validate(() -> counted.withMemory(
+                        UsageErrors.checking("--memory", ByteSizes::parse).apply(size)));
         return config::in;
     }
 

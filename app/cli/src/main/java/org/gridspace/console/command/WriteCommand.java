@@ -65,7 +65,7 @@ public final class WriteCommand extends BaseCommand {
                     ? FieldArgument.define(className, values)
                     : known.withFields(className, values);
             if (type.equals(EntryType.ANY)) {
-                throw UsageErrors.of(className + " is not an entry class");
+                throw UsageErrors.of(className + " is not an entry class; name one such as com.acme.Order");
             }
             KnownEntryTypes.requireComplete(type, values);
             PackedEntry entry = FieldArgument.pack(type, values);

@@ -52,7 +52,9 @@ public record Inputs(Iterator<Input> all, long count) {
         for (String word : words) {
             if (isSeparator(word)) {
                 if (word.endsWith("+")) {
-                    throw new IllegalArgumentException(word + " of GNU parallel is not supported");
+                    throw new IllegalArgumentException(
+                            word
+                                    + " of GNU parallel is not supported; use ::: for all combinations, or pass complete commands on standard input");
                 }
                 areFiles = word.equals("::::");
                 lists.addAll(areFiles ? List.of() : List.of(new ArrayList<>()));
@@ -66,6 +68,9 @@ public record Inputs(Iterator<Input> all, long count) {
     }
 
     private static List<String> read(String file, boolean endsWithNul, InputStream standard) throws IOException {
+        if (!file.equals("-") && Files.isDirectory(Path.of(file))) {
+            throw new IllegalArgumentException(file + " is a directory; to use its files, write ::: " + file + "/*");
+        }
         List<String> arguments = new ArrayList<>();
         try (InputStream in = file.equals("-") ? standard : Files.newInputStream(Path.of(file))) {
             new ArgumentList(in, endsWithNul).forEachRemaining(arguments::add);

@@ -23,8 +23,8 @@ public final class Template {
     private Template(List<String> words, boolean quotesWords, boolean quotesArguments) {
         Matcher unsupported = UNSUPPORTED.matcher(String.join(" ", words));
         if (unsupported.find()) {
-            throw new IllegalArgumentException(
-                    "the replacement string " + unsupported.group() + " of GNU parallel is not supported");
+            throw new IllegalArgumentException("the replacement string " + unsupported.group()
+                    + " of GNU parallel is not supported; `gridspace help each` lists those that are");
         }
         this.words = List.copyOf(words);
         this.quotesWords = quotesWords;

@@ -1,6 +1,8 @@
 package org.gridspace.console.outcome;
 
 import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -11,6 +13,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.rmi.RemoteException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -23,12 +26,8 @@ import org.gridspace.failure.SessionLost;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.policy.PolicyProblem;
-import org.gridspace.server.backup.BackupDamagedException;
-import org.gridspace.server.host.HostFailedException;
-import org.gridspace.server.host.HostReplacedException;
 import org.gridspace.server.host.SpaceNameTakenException;
 import org.gridspace.server.replication.disk.DuplicateHostException;
-import org.gridspace.server.replication.disk.StorageDamagedException;
 import org.gridspace.worker.sandbox.SandboxUnavailableException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record FailureReport(ExitCode exitCode, String line, List<String> more) {
     private static final Pattern BREAKS = Pattern.compile("\\s*[\\r\\n]+\\s*");
+    private static final Pattern SYSTEM_ERROR = Pattern.compile("[A-Z][\\w /-]+"); // such as "Not a directory"
+    private static final String DETAILS = "; for details, add --verbose";
 
     /** Collapses each message into a single line. */
     public FailureReport {
@@ -103,34 +104,50 @@ public record FailureReport(ExitCode exitCode, String line, List<String> more) {
                     ExitCode.TAKEN,
                     what.startsWith("cannot listen")
                             ? what
-                            : "the port is in use, or the address does not belong to this machine: " + what);
+                            : "the port is in use, or the address does not belong to this machine: " + what
+                                    + "; choose another port or address");
         }
         if (e instanceof UnknownHostException) {
-            return new FailureReport(ExitCode.UNREACHABLE, "unknown host " + text(e));
+            return new FailureReport(ExitCode.UNREACHABLE, "unknown host " + text(e) + "; check the name");
         }
         if (e instanceof ConnectException || e instanceof SocketTimeoutException || e instanceof RemoteException) {
-            return new FailureReport(ExitCode.UNREACHABLE, text(e));
+            return new FailureReport(
+                    ExitCode.UNREACHABLE, text(e) + (e instanceof RequestRefused ? "" : "; run `gridspace doctor`"));
         }
         if (e instanceof SecurityException) {
             return new FailureReport(ExitCode.DENIED, "denied by the security policy of this process: " + text(e));
         }
-        if (e instanceof NoSuchFileException || e instanceof FileNotFoundException) {
-            return new FailureReport(ExitCode.USAGE, "no such file: " + text(e));
+        if (e instanceof UncheckedIOException unchecked && text(e).startsWith(String.valueOf(e.getCause()))) {
+            return ofNonDenial(Objects.requireNonNull(unchecked.getCause()));
         }
-        if (e instanceof AccessDeniedException denied) {
-            return new FailureReport(ExitCode.DENIED, "permission denied: " + denied.getFile());
+        if (e instanceof IOException failure) {
+            return ofInputOrOutput(failure);
         }
-        if (e instanceof FileAlreadyExistsException exists) {
-            return new FailureReport(ExitCode.USAGE, exists.getFile() + " exists and is not a directory");
+        String name = e.getClass().getSimpleName();
+        return new FailureReport(ExitCode.FAILED, (e.getMessage() == null ? name : name + ": " + text(e)) + DETAILS);
+    }
+
+    /** The JDK's file exceptions name only a path and perhaps the system's error, so the remedy is added here. */
+    private static FailureReport ofInputOrOutput(IOException e) {
+        String what = text(e);
+        if (e instanceof NoSuchFileException) {
+            return new FailureReport(ExitCode.USAGE, "no such file: " + what + "; check the path");
+        } else if (e instanceof FileNotFoundException) {
+            return new FailureReport(ExitCode.USAGE, "cannot open " + what + "; check the path");
+        } else if (e instanceof AccessDeniedException denied) {
+            return new FailureReport(
+                    ExitCode.DENIED,
+                    "permission denied: " + denied.getFile() + "; change its permissions, or use another path");
+        } else if (e instanceof FileAlreadyExistsException exists) {
+            return new FailureReport(
+                    ExitCode.USAGE, exists.getFile() + " exists and is not a directory; use another path");
+        } else if (e instanceof FileSystemException file
+                && SYSTEM_ERROR.matcher(String.valueOf(file.getReason())).matches()) {
+            return new FailureReport(ExitCode.FAILED, what + "; check the path and its file system");
         }
-        if (e instanceof FileSystemException
-                || e instanceof StorageDamagedException
-                || e instanceof BackupDamagedException
-                || e instanceof HostFailedException
-                || e instanceof HostReplacedException) {
-            return new FailureReport(ExitCode.FAILED, text(e));
-        }
-        return new FailureReport(ExitCode.FAILED, e.getClass().getSimpleName() + ": " + text(e));
+        return new FailureReport(
+                ExitCode.FAILED,
+                e.getMessage() == null || SYSTEM_ERROR.matcher(what).matches() ? what + DETAILS : what);
     }
 
     private static boolean isOutOfMemory(Throwable thrown) {

@@ -36,7 +36,7 @@ public final class UserProgram implements AutoCloseable {
      */
     public static UserProgram open(Path file, PrintWriter errors) throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw new CommandFailedException(ExitCode.USAGE, "no such file: " + file);
+            throw new CommandFailedException(ExitCode.USAGE, "no such file: " + file + "; check the path");
         }
         return file.toString().endsWith(".java")
                 ? compiled(SourceFile.read(file), SourceCompiler::find, CompileCache.ofThisUser(), errors)

@@ -55,7 +55,7 @@ final class ReplaySpace implements JobSpace, PerProcessValueCache.Owner, TaskFil
     /** Ends the process, because an exception would look like the task's own. */
     @SuppressWarnings("checkstyle:RegexpSinglelineJava")
     private static IllegalStateException refuse(String why) {
-        System.err.println("gridspace replay: cannot go on, because " + why);
+        System.err.println("gridspace replay: cannot go on, because " + why + ". Run the program itself instead");
         System.exit(ExitCode.USAGE.number());
         return new IllegalStateException(why);
     }

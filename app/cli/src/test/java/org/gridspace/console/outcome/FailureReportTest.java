@@ -31,16 +31,19 @@ class FailureReportTest {
     void of_kindsOfFailure_haveTheirExitCodes() {
         assertThat(FailureReport.of(new GridUnavailable("no space")).exitCode()).isEqualTo(ExitCode.UNREACHABLE);
         assertThat(FailureReport.of(new ConnectException("refused")).exitCode()).isEqualTo(ExitCode.UNREACHABLE);
-        assertThat(FailureReport.of(new UnknownHostException("nohost")).line()).isEqualTo("unknown host nohost");
+        assertThat(FailureReport.of(new UnknownHostException("nohost")).line())
+                .isEqualTo("unknown host nohost; check the name");
         assertThat(FailureReport.of(new BindException("in use")).exitCode()).isEqualTo(ExitCode.TAKEN);
         assertThat(FailureReport.of(new PolicyDenied("no")).exitCode()).isEqualTo(ExitCode.DENIED);
         assertThat(FailureReport.of(new AccessDeniedException("/etc/shadow")))
-                .isEqualTo(new FailureReport(ExitCode.DENIED, "permission denied: /etc/shadow"));
+                .isEqualTo(new FailureReport(
+                        ExitCode.DENIED,
+                        "permission denied: /etc/shadow; change its permissions, or use another path"));
     }
 
     @Test
     void of_exceptionWithoutMessage_namesItsClass() {
         assertThat(FailureReport.of(new IllegalStateException()).line())
-                .isEqualTo("IllegalStateException: java.lang.IllegalStateException");
+                .isEqualTo("IllegalStateException; for details, add --verbose");
     }
 }

@@ -46,7 +46,7 @@ final class CurrentTaskRegistry {
         if (only == null || running.hasNext()) {
             throw new IllegalStateException(
                     only == null
-                            ? "a JobSpace is available only while a task is running"
+                            ? "a JobSpace is available only while a task is running; in the program, use Grid.space()"
                             : "several tasks are running in this process and none of them created this"
                                     + " thread; pass the JobSpace to the thread explicitly");
         }

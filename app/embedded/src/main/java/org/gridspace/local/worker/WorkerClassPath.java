@@ -85,8 +85,8 @@ public final class WorkerClassPath {
             return unused.isPresent();
         }
         if (place == null) {
-            throw new IOException(
-                    "workers need " + className + ", but the location that it was loaded from is unknown");
+            throw new IOException("workers need " + className
+                    + ", but the location that it was loaded from is unknown; put its jar on the class path");
         }
         try {
             entries.add(place.getProtocol().equals("file") ? Path.of(place.toURI()) : copies.of(place));
@@ -94,7 +94,7 @@ public final class WorkerClassPath {
         } catch (IOException | URISyntaxException | IllegalArgumentException e) {
             throw new IOException(
                     "worker processes need " + className + " in a jar, but it was loaded from " + place
-                            + ", which cannot be read as a jar",
+                            + ", which cannot be read as a jar; put its jar on the class path",
                     e);
         }
     }

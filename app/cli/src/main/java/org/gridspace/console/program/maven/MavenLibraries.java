@@ -71,7 +71,7 @@ public final class MavenLibraries implements Function<List<String>, List<Path>> 
             if (cause instanceof ArtifactTransferException failed) {
                 Throwable reason = failed.getCause() == null ? failed : failed.getCause();
                 String message = "cannot download " + failed.getArtifact() + describeRepository(failed) + ": "
-                        + reason.getMessage();
+                        + reason.getMessage() + "; check the network and ~/.m2/settings.xml";
                 return new UncheckedIOException(message, new IOException(message, e));
             }
         }
