@@ -116,7 +116,7 @@ final class FilePermissionValidator {
             return;
         }
         if (!Files.isRegularFile(real)) {
-            throw problem(entry, "'" + rule.path() + "' is neither a file nor a directory");
+            throw problem(entry, "'" + rule.path() + "' is neither a file nor a directory: remove this permission");
         }
         if (rule.extent() != Extent.ITSELF) {
             throw problem(entry, "'" + rule.path() + "' is a file, not a directory: grant it without /- or /*");
@@ -151,16 +151,18 @@ final class FilePermissionValidator {
                 absent.add(path);
                 return path;
             }
-            throw problem(entry, "'" + path + "' does not exist");
+            throw problem(entry, "'" + path + "' does not exist: create it, or correct the path");
         } catch (IOException e) {
-            throw problem(entry, "'" + path + "' cannot be accessed");
+            throw problem(entry, "'" + path + "' cannot be accessed: check the permissions of its parent directories");
         }
     }
 
     private void checkLocation(ParsedPermission entry, Path path, boolean writable) throws PolicyProblem {
         for (String never : FORBIDDEN) {
             if (path.startsWith(never)) {
-                throw problem(entry, "'" + path + "' is refused: tasks must not access " + never);
+                throw problem(
+                        entry,
+                        "'" + path + "' is refused: tasks must not access " + never + "; grant a path outside it");
             }
         }
         if (path.getNameCount() == 0) {
@@ -174,14 +176,15 @@ final class FilePermissionValidator {
         }
         String name = path.getFileName().toString();
         if (name.startsWith(SANDBOX_PREFIX) || name.startsWith(CACHE_PREFIX)) {
-            throw problem(entry, "'" + path + "' is refused: it belongs to a sandbox");
+            throw problem(entry, "'" + path + "' is refused: it belongs to a sandbox; grant another path");
         }
         checkHome(entry, path);
         if (writable) {
             checkNotWorkerFiles(entry, path);
             for (String never : READ_ONLY) {
                 if (path.startsWith(never)) {
-                    throw problem(entry, "writing '" + path + "' is refused: it is in a system directory");
+                    throw problem(
+                            entry, "writing '" + path + "' is refused: it is in a system directory; grant only read");
                 }
             }
         }
@@ -211,7 +214,8 @@ final class FilePermissionValidator {
                 if (!place.isEmpty() && (used.startsWith(path) || path.startsWith(used))) {
                     throw problem(
                             entry,
-                            "writing '" + path + "' is refused: it overlaps with the worker's own code or policy");
+                            "writing '" + path
+                                    + "' is refused: it overlaps with the worker's own code or policy; grant a separate directory");
                 }
             } catch (InvalidPathException e) {
                 continue; // an invalid path cannot be written to
@@ -244,10 +248,14 @@ final class FilePermissionValidator {
             home = own;
         }
         if (own.startsWith(path) || path.equals(home)) {
-            throw problem(entry, "'" + path + "' is refused: home directories contain credentials");
+            throw problem(
+                    entry, "'" + path + "' is refused: home directories contain credentials; grant a subdirectory");
         }
         if (home != null && home.relativize(path).toString().startsWith(".")) {
-            throw problem(entry, "'" + path + "' is refused: hidden files in a home directory cannot be granted");
+            throw problem(
+                    entry,
+                    "'" + path
+                            + "' is refused: hidden files in a home directory cannot be granted; copy what tasks need to another directory");
         }
     }
 

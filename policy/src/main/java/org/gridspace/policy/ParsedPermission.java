@@ -67,7 +67,10 @@ record ParsedPermission(
      */
     List<String> actions(ProblemCollector problems) {
         if (actions == null || actions.text().isBlank()) {
-            problems.note(actionsAt(), className + " requires actions");
+            problems.note(
+                    actionsAt(),
+                    className + " requires actions, such as \""
+                            + (className.endsWith("SocketPermission") ? "connect" : "read") + "\"");
             return List.of();
         }
         actions.unknown().forEach(problems::note);

@@ -36,7 +36,9 @@ final class SocketPermissionValidator {
         List<String> actions = entry.actions(problems);
         for (String action : actions) {
             if (action.equals("listen") || action.equals("accept")) {
-                problems.note(entry.actionsAt(), action + " is refused: tasks cannot accept incoming connections");
+                problems.note(
+                        entry.actionsAt(),
+                        action + " is refused: tasks cannot accept incoming connections; grant only connect");
             } else if (!action.equals("connect") && !action.equals("resolve")) {
                 problems.note(entry.actionsAt(), "SocketPermission supports connect and resolve, not '" + action + "'");
             }
@@ -44,7 +46,7 @@ final class SocketPermissionValidator {
         if (!actions.isEmpty() && actions.stream().allMatch("resolve"::equals)) {
             problems.note(
                     entry.actionsAt(),
-                    "resolve alone is refused: a sandbox can resolve only" + " the hosts that it may connect to");
+                    "resolve alone is refused: a sandbox can resolve only the hosts that it may connect to; add connect");
         }
     }
 
@@ -66,7 +68,10 @@ final class SocketPermissionValidator {
         if (written.matches("[0-9.]+")
                 ? !isNumeric(written)
                 : !NAME.matcher(written).matches()) {
-            throw problem(file, entry.targetAt(), "'" + written + "' is not a valid host name or address");
+            throw problem(
+                    file,
+                    entry.targetAt(),
+                    "'" + written + "' is not a valid host name or address, such as example.org");
         }
         if (written.length() > MAX_NAME) {
             throw problem(file, entry.targetAt(), "a host name must not exceed " + MAX_NAME + " characters");
@@ -80,10 +85,10 @@ final class SocketPermissionValidator {
             try {
                 return InetAddress.getByName(inner).getHostAddress(); // a literal address, so there is no DNS lookup
             } catch (UnknownHostException e) {
-                throw problem(file, entry.targetAt(), "'" + written + "' is not an IPv6 address");
+                throw problem(file, entry.targetAt(), "'" + written + "' is not an IPv6 address, such as [::1]");
             }
         }
-        throw problem(file, entry.targetAt(), "'" + written + "' is not an IPv6 address");
+        throw problem(file, entry.targetAt(), "'" + written + "' is not an IPv6 address, such as [::1]");
     }
 
     /** Returns whether the host is an IPv4 address in dotted-decimal form. */

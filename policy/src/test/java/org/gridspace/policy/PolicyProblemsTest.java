@@ -160,7 +160,7 @@ class PolicyProblemsTest {
         assertThat(problems(Files.readAllBytes(file)))
                 .singleElement()
                 .asString()
-                .endsWith("does not exist");
+                .endsWith("does not exist: create it, or correct the path");
     }
 
     @Test

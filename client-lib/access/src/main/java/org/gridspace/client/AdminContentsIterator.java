@@ -47,7 +47,7 @@ final class AdminContentsIterator implements AdminIterator {
     @Override
     public synchronized @Nullable Entry next() throws UnusableEntryException, RemoteException {
         if (closed) {
-            throw new IllegalStateException("the iterator is closed");
+            throw new IllegalStateException("the iterator is closed; request a new one");
         }
         deletable = false;
         renew();
@@ -70,7 +70,8 @@ final class AdminContentsIterator implements AdminIterator {
             lease.renew(LEASE_MILLIS);
         } catch (UnknownLeaseException | LeaseDeniedException e) {
             throw new RemoteException(
-                    "cannot read more entries because the lease of the match set could not be renewed", e);
+                    "cannot read more entries because the lease of the match set could not be renewed; request a new iterator",
+                    e);
         }
     }
 

@@ -101,7 +101,8 @@ public final class Held<E extends Entry> {
         if (session.isClosed()) {
             return lost();
         } else if (leaseMillis.size() > RenewTransactions.MAX_RENEWALS) {
-            return CompletableFuture.failedFuture(new RequestRefused("too many leases for one request"));
+            return CompletableFuture.failedFuture(new RequestRefused(
+                    "too many leases for one request; the maximum is " + RenewTransactions.MAX_RENEWALS));
         }
         var renewals = new ArrayList<RenewTransactions.Renewal>(leaseMillis.size());
         leaseMillis.forEach((held, millis) -> renewals.add(new RenewTransactions.Renewal(held.transaction, millis)));

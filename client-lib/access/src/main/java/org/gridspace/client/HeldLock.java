@@ -71,7 +71,8 @@ public final class HeldLock {
     /** Creates the exception that reports the loss of this lock. */
     public LeaseExpired lost() {
         return new LeaseExpired(
-                "the lock " + name + " was lost: the session that held it has ended", session.endReason());
+                "the lock " + name + " was lost: the session that held it has ended; acquire it again",
+                session.endReason());
     }
 
     /**
@@ -124,7 +125,9 @@ public final class HeldLock {
         } catch (RemoteException e) {
             RuntimeException problem = TypedExceptionTranslator.translate(e.getCause() == null ? e : e.getCause());
             if (problem instanceof SessionLost || session.isClosed()) {
-                throw new LeaseExpired("the lock " + name + " was lost: the session that held it has ended", problem);
+                throw new LeaseExpired(
+                        "the lock " + name + " was lost: the session that held it has ended; acquire it again",
+                        problem);
             }
             throw problem;
         }

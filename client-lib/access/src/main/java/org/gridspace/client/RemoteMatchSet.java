@@ -90,7 +90,8 @@ final class RemoteMatchSet implements MatchSet {
             page = BlockingCalls.awaitLease(asked);
         } catch (UnknownLeaseException e) {
             ready.clear();
-            invalid = new NoSuchObjectException("the match set has expired or was cancelled: " + e.getMessage());
+            invalid = new NoSuchObjectException(
+                    "the match set has expired or was cancelled; call contents again, with a longer lease");
             throw invalid;
         }
         SpaceLease lease = contents.lease();
@@ -123,7 +124,7 @@ final class RemoteMatchSet implements MatchSet {
     /** Returns the id of the entry that {@link #next} last removed from the match set, whether or not it was usable. */
     synchronized long lastEntryId() {
         if (remaining == contents.maxEntries()) {
-            throw new IllegalStateException("next() has not returned an entry yet");
+            throw new IllegalStateException("next() has not returned an entry yet; call it first");
         }
         return position;
     }

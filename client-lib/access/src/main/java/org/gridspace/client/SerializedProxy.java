@@ -22,14 +22,17 @@ record SerializedProxy(byte[] bytes, boolean isReadable) {
             out.writeObject(proxy);
             out.flush();
             if (bytes.size() > WireLimits.MARSHALLED_BYTES) {
-                throw new MarshalException(
-                        "the serialized proxy is too large to send to a space: " + bytes.size() + " bytes");
+                throw new MarshalException("the serialized proxy is too large to send to a space: " + bytes.size()
+                        + " bytes; the maximum is " + WireLimits.MARSHALLED_BYTES);
             }
             return new SerializedProxy(bytes.toByteArray(), out.isReadable);
         } catch (MarshalException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
-            throw new MarshalException("cannot serialize the proxy to send it to a space: " + e, e);
+            throw new MarshalException(
+                    "cannot serialize the proxy to send it to a space: " + e
+                            + "; export the manager or participant, and pass its proxy",
+                    e);
         }
     }
 

@@ -127,7 +127,7 @@ public record LocalOptions(
     private static void checkJvmOption(String option) {
         String problem = null;
         if (!option.startsWith("-")) {
-            problem = "it does not start with a hyphen";
+            problem = "it does not start with a hyphen, as -Xss4m does";
         } else if (option.matches(MEMORY_OPTIONS)) {
             problem = "limit the memory of tasks with memory() or a policy file instead";
         } else if (option.matches(RESERVED_OPTIONS)) {
@@ -217,7 +217,8 @@ public record LocalOptions(
         public Builder network(String hostAndPort) {
             HostPort place = HostPort.parse(hostAndPort);
             if (place.port() == 0) {
-                throw new IllegalArgumentException("cannot allow connections to port 0: " + hostAndPort);
+                throw new IllegalArgumentException(
+                        "cannot allow connections to port 0: " + hostAndPort + "; use 1 to 65535");
             }
             network.add(place);
             return this;

@@ -98,7 +98,8 @@ final class SpaceCondition implements Condition {
             return after;
         } catch (GridException e) {
             if (before.isLost()) {
-                throw new LeaseExpired("the lock " + before.name() + " was lost while waiting for a condition", e);
+                throw new LeaseExpired(
+                        "the lock " + before.name() + " was lost while waiting for a condition; acquire it again", e);
             }
             throw e;
         }

@@ -52,8 +52,9 @@ public class CodeEntry implements Entry {
     public static List<CodeEntry> split(UUID job, String sha256, byte[] jar) {
         int count = Math.max(1, (jar.length + PIECE_BYTES - 1) / PIECE_BYTES);
         if (count > MAX_PIECES) {
-            throw new IllegalArgumentException("the jar with the task's classes and resources has " + jar.length
-                    + " bytes; the limit is " + (long) MAX_PIECES * PIECE_BYTES);
+            throw new IllegalArgumentException(
+                    "the jar with the task's classes and resources has " + jar.length + " bytes; the limit is "
+                            + (long) MAX_PIECES * PIECE_BYTES + ". Add large files as inputs instead");
         }
         var entries = new ArrayList<CodeEntry>(count);
         for (int i = 0; i < count; i++) {

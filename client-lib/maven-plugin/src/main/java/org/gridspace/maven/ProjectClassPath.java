@@ -74,7 +74,8 @@ final class ProjectClassPath implements Closeable {
             return new Jar(new JarFile(file, false));
         } catch (IOException e) {
             close();
-            throw new IOException("cannot read " + file + " as a jar: " + e.getMessage(), e);
+            throw new IOException(
+                    "cannot read " + file + " as a jar: " + e.getMessage() + "; delete it and build again", e);
         }
     }
 

@@ -163,7 +163,8 @@ public final class PackedFields {
 
     private static int requireFits(long size) {
         if (size > MAX_BYTES) {
-            throw new IllegalArgumentException("the entry has " + size + " bytes, but the maximum is " + MAX_BYTES);
+            throw new IllegalArgumentException("the entry has " + size + " bytes, but the maximum is " + MAX_BYTES
+                    + "; split its data into several entries");
         }
         return (int) size;
     }

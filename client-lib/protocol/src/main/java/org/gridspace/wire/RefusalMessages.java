@@ -31,7 +31,7 @@ final class RefusalMessages {
     static String of(String text) {
         if (text.startsWith(DEADLOCK_PREFIX)) {
             return "waiting for this monitor would cause a deadlock; the cycle consists of the monitors of: "
-                    + text.substring(DEADLOCK_PREFIX.length());
+                    + text.substring(DEADLOCK_PREFIX.length()) + "; lock shared objects in the same order everywhere";
         } else if (text.startsWith(MONITOR_PREFIX)) {
             return "the monitor of a shared object is no longer held with fencing token "
                     + text.substring(MONITOR_PREFIX.length());
@@ -43,7 +43,7 @@ final class RefusalMessages {
                     + text.substring(infix + LOCK_INFIX.length());
         } else if (isEnclosed(text, TRANSACTION_PREFIX, TRANSACTION_SUFFIX)) {
             return "transaction " + between(text, TRANSACTION_PREFIX, TRANSACTION_SUFFIX)
-                    + " does not exist, has ended or belongs to another session";
+                    + " does not exist, has ended or belongs to another session; begin a new one";
         } else if (isEnclosed(text, REQUEST_PREFIX, REQUEST_SUFFIX)) {
             return "request " + between(text, REQUEST_PREFIX, REQUEST_SUFFIX)
                     + " cannot be repeated, because the client has already acknowledged its reply";
@@ -78,12 +78,14 @@ final class RefusalMessages {
                 "the request has more entries than the space accepts at once; split it into several requests";
             case "too many conditions" ->
                 "a template cannot have more than " + RequestLimits.CONDITIONS + " conditions";
-            case "too many types" -> "the space has reached its limit on the number of entry classes";
+            case "too many types" ->
+                "the space has reached its limit on the number of entry classes; use a class that it already has, or another space";
             case "too many sessions" ->
                 "the space has reached its limit on the sessions of clients and tasks; try again later";
             case "too many transactions" ->
                 "the space has reached its limit on open transactions and held entries; try again when some have ended";
-            case "too many participants" -> "the transaction already has the maximum number of participants";
+            case "too many participants" ->
+                "the transaction already has the maximum number of participants; split it into several transactions";
             case "too many blocked requests" ->
                 "the space has reached its limit on waiting requests; try again when some have ended";
             case "too many registrations" ->
@@ -92,7 +94,7 @@ final class RefusalMessages {
                 "the space has reached its limit on open match sets; cancel the leases of unused ones";
             case "too many locks" -> "the limit on the number of locks in use has been reached; release some first";
             case "too many monitors" ->
-                "the limit on the number of shared objects whose monitors are in use has been reached";
+                "the limit on the number of shared objects whose monitors are in use has been reached; synchronize on fewer objects at a time";
             default -> text;
         };
     }
@@ -100,7 +102,8 @@ final class RefusalMessages {
     private static String entries(String text) {
         return switch (text) {
             case "a lease is longer than nothing" -> "the lease duration must be positive";
-            case "nothing has this lease" -> "the lease has expired, was cancelled or does not exist";
+            case "nothing has this lease" ->
+                "the lease has expired, was cancelled or does not exist; renew a lease before it expires, or request a longer one";
             case "no such type" -> "the entry type is not defined in the space";
             case "fields that don't fit the type" ->
                 "the fields of the entry or template are too large or do not match its type";
@@ -139,7 +142,7 @@ final class RefusalMessages {
             case "the participant has lost what it did under the transaction" ->
                 "the participant joined again with a different crash count, so it has lost its state for the"
                         + " transaction";
-            case "no such transaction" -> "the transaction does not exist, or has already ended";
+            case "no such transaction" -> "the transaction does not exist, or has already ended; begin a new one";
             case "the transaction is committed" -> "the transaction cannot be aborted, because it is already committed";
             case "the transaction is aborted" -> "the transaction cannot be committed, because it is already aborted";
             case "the space takes no part in this transaction" ->
@@ -188,9 +191,9 @@ final class RefusalMessages {
         return switch (text) {
             case "a scoped session holds nothing" -> "a task cannot hold an entry; take it in a transaction instead";
             case "a scoped session has no shared transactions" ->
-                "a task cannot start a transaction that is shared with other sessions";
+                "a task cannot start a transaction that is shared with other sessions; use JobSpace.begin";
             case "a scoped session has no such leases" ->
-                "a task cannot use the leases of event registrations or match sets";
+                "a task cannot use the leases of event registrations or match sets; wait with read or take instead";
             case "a scoped session can't look for anything at all" ->
                 "a task cannot use a template that matches entries of every class; specify an entry class";
             case "its field isn't there, or isn't filled with the scope's value" ->
@@ -204,13 +207,13 @@ final class RefusalMessages {
             case "too many transactions of one session" ->
                 "the task has too many open transactions; commit or abort some of them first";
             case "too many blocked requests of one session" ->
-                "the task has too many requests that are waiting for entries or locks";
+                "the task has too many requests that are waiting for entries or locks; let some finish first";
             case "a type with too long names" ->
-                "the class, field and field type names of the entry class are too long in total for use in a task";
-            case "too many types of one session" -> "the task uses too many different entry classes";
+                "the class, field and field type names of the entry class are too long in total for use in a task; shorten them";
+            case "too many types of one session" -> "the task uses too many different entry classes; use fewer";
             case "too many types of one scope" ->
                 "the job uses too many different entry classes, or the space has reached its limit on entry classes"
-                        + " defined by tasks";
+                        + " defined by tasks; use fewer, or let the program use them first";
             case "too many entries, or bytes of them, are there for this job" ->
                 "the write would exceed the limit on the number or total size of the entries that a job's tasks may"
                         + " have in the space; take the entries that are no longer needed";
@@ -245,7 +248,7 @@ final class RefusalMessages {
             case "a shared object that is referred to isn't there any more" ->
                 "cannot store a reference to a shared object that has been removed";
             case "a signal at a monitor that the thread isn't in" ->
-                "cannot notify the waiting threads of a shared object, because this thread does not hold its monitor";
+                "cannot notify the waiting threads of a shared object, because this thread does not hold its monitor; call notify inside a synchronized block";
             case "a step that can't be" ->
                 "the request for shared objects has too many items, an invalid timeout or an invalid holder ID";
             case "a stretch that can't be" ->

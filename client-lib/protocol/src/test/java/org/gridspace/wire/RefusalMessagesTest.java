@@ -37,7 +37,7 @@ class RefusalMessagesTest {
     void of_textWithVariableParts_keepsThem() {
         assertThat(RefusalMessages.of("it would wait for itself, by the monitors of these: a.B, c.D"))
                 .contains("deadlock")
-                .endsWith("the monitors of: a.B, c.D");
+                .endsWith("the monitors of: a.B, c.D; lock shared objects in the same order everywhere");
         assertThat(RefusalMessages.of("no monitor is held under the token 7"))
                 .isEqualTo("the monitor of a shared object is no longer held with fencing token 7");
         assertThat(RefusalMessages.of("not done for a scoped session: Register"))
@@ -45,7 +45,7 @@ class RefusalMessagesTest {
         assertThat(RefusalMessages.of("the lock my printer isn't held under the token 7"))
                 .isEqualTo("the lock my printer was released or lost: it is not held with fencing token 7");
         assertThat(RefusalMessages.of("no transaction 7 of this session"))
-                .isEqualTo("transaction 7 does not exist, has ended or belongs to another session");
+                .isEqualTo("transaction 7 does not exist, has ended or belongs to another session; begin a new one");
         assertThat(RefusalMessages.of("request 7 was acknowledged")).startsWith("request 7 cannot be repeated");
     }
 

@@ -113,7 +113,9 @@ final class BackgroundLauncher {
         own.arguments().ifPresent(arguments -> words.addAll(Arrays.asList(arguments)));
         if (words.size() < 2) {
             throw new CommandFailedException(
-                    ExitCode.FAILED, OPTION + ": cannot determine the command line of this process on this system");
+                    ExitCode.FAILED,
+                    OPTION
+                            + ": cannot determine the command line of this process on this system; run the program without it");
         }
         return words;
     }

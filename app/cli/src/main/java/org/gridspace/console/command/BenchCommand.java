@@ -245,7 +245,8 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
                     + " with --only, --quick, --rounds and --check");
         }
         if (!ReleaseComparison.hasLine(only)) {
-            throw UsageErrors.of("--only " + only + ": no operation name contains this text");
+            throw UsageErrors.of(
+                    "--only " + only + ": no operation name contains this text; omit --only to run all operations");
         }
         CallCounts effort = quick ? CallCounts.QUICK : CallCounts.FULL;
         if (!UnpackedRelease.isReleaseOrArchive(release)) {
@@ -289,7 +290,7 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
                 || !Files.isDirectory(folder)
                 || Files.isDirectory(file)
                 || !Files.isWritable(Files.exists(file) ? file : folder)) {
-            throw UsageErrors.of("--json " + file + ": cannot write to this file");
+            throw UsageErrors.of("--json " + file + ": cannot write to this file; name one in a writable directory");
         }
     }
 

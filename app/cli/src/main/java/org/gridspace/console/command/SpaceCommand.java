@@ -121,8 +121,9 @@ public final class SpaceCommand extends BaseCommand {
             throw UsageErrors.of("--relay requires credentials with the host role"
                     + "; join the grid with a token from `gridspace keys issue NAME --role host`");
         } else if (keys != null && !keys.member().serves() && grid.isLoopback()) {
-            err().println("gridspace: " + keys.member() + " lacks the host role, so the grid's trackers will not"
-                    + " list this space, and other members cannot use it");
+            err().println(
+                            "gridspace: " + keys.member() + " lacks the host role, so the grid's trackers will not"
+                                    + " list this space, and other members cannot use it; join with a token from `gridspace keys issue NAME --role host`");
             err().flush();
         } else if (via == null && keys != null && grid.isLoopback() && !grid.areTrackersHere()) {
             err().println("gridspace: other machines cannot reach this space unless you specify --host ADDRESS");

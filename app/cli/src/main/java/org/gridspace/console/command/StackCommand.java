@@ -65,14 +65,16 @@ public final class StackCommand extends BaseCommand {
         try (GridLookup grid = network.lookup(err())) {
             JobSummary chosen = JobListing.in(grid, space).named(job);
             if (!chosen.isOpen()) {
-                throw new CommandFailedException(ExitCode.FAILED, "job " + chosen.name() + " has finished");
+                throw new CommandFailedException(
+                        ExitCode.FAILED,
+                        "job " + chosen.name() + " has finished; for its output, use `gridspace logs`");
             }
             show(grid.awaitSpace(chosen.space()).proxy().typed(), chosen);
         }
         if (printed == 0) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
-                    "no task has answered: none has been running for a second, or the job's program does not collect their output");
+                    "no task has answered: none has been running for a second, or the job's program does not collect their output; try again when `gridspace jobs` shows running tasks");
         }
         return ExitCode.DONE.number();
     }

@@ -66,7 +66,8 @@ final class ArgumentList implements Iterator<String> {
                 throw new IllegalArgumentException(
                         "an argument contains a null byte; use -0 if such bytes separate the arguments, or save the list as UTF-8");
             } else if (bytes.size() + text.length() == MAX_LENGTH) {
-                throw new IllegalArgumentException("an argument is longer than " + MAX_LENGTH + " bytes");
+                throw new IllegalArgumentException(
+                        "an argument is longer than " + MAX_LENGTH + " bytes; put each on a line of its own");
             } else if (utf16 == null) {
                 bytes.write(c);
             } else {

@@ -22,7 +22,8 @@ final class MainMethod {
     private static final boolean IS_FLEXIBLE = Runtime.version().feature() >= 25
             || Runtime.version().feature() >= 21 && ProgramJvm.arguments().contains(JvmArguments.PREVIEW);
 
-    private static final String NO_MAIN_MESSAGE = " has no public static main(String[])";
+    private static final String NO_MAIN_MESSAGE =
+            " has no public static main(String[]); add one, or run the file that has it";
 
     private final Class<?> type;
     private final Method method;
@@ -46,7 +47,7 @@ final class MainMethod {
                 ExitCode.USAGE,
                 file + ": "
                         + (classes.isEmpty()
-                                ? "the file contains no class"
+                                ? "the file contains no class; add one with a main method"
                                 : String.join(", ", classes) + NO_MAIN_MESSAGE));
     }
 
@@ -69,7 +70,8 @@ final class MainMethod {
                             + ", which was not found; add its library to the jar, or to a //DEPS line of the source file",
                     e);
         } catch (LinkageError e) {
-            throw new CommandFailedException(ExitCode.USAGE, file + ": cannot load " + name + ": " + e.getMessage(), e);
+            throw new CommandFailedException(
+                    ExitCode.USAGE, file + ": cannot load " + name + ": " + e.getMessage() + "; build it again", e);
         } catch (ClassNotFoundException e) {
             return null;
         }

@@ -32,7 +32,8 @@ record ProgramJar(Path file, String mainClass, List<URL> classPath) {
             List<Path> classPath = nested == null ? List.of(file) : nested.unpacked();
             return new ProgramJar(file, mainClass.strip(), List.of(ClassPathUrls.urls(classPath)));
         } catch (IOException e) {
-            throw new CommandFailedException(ExitCode.USAGE, file + " is not a jar: " + e.getMessage(), e);
+            throw new CommandFailedException(
+                    ExitCode.USAGE, file + " is not a jar: " + e.getMessage() + "; specify a jar or a .java file", e);
         }
     }
 }

@@ -106,7 +106,9 @@ class RunIT {
                 Launched.gridspaceWithoutTests(folder, "run", "--tracker", grid.trackerAddress(), jar.toString())) {
             assertThat(run.awaitExit(PATIENCE)).isEqualTo(2);
             assertThat(run.err())
-                    .containsExactly("gridspace run: " + jar + ": nowhere.Main has no public static main(String[])");
+                    .containsExactly(
+                            "gridspace run: " + jar
+                                    + ": nowhere.Main has no public static main(String[]); add one, or run the file that has it");
         }
     }
 

@@ -117,7 +117,8 @@ class UserProgramTest {
     void open_noMain_saysWhatIsMissing() {
         assertThatThrownBy(() -> compiled(SourceCompiler.find(), "A.java", "class A { private void main() {} }"))
                 .isInstanceOf(CommandFailedException.class)
-                .hasMessage(folder.resolve("A.java") + ": A has no public static main(String[])");
+                .hasMessage(folder.resolve("A.java")
+                        + ": A has no public static main(String[]); add one, or run the file that has it");
     }
 
     @Test

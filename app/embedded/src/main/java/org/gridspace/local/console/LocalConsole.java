@@ -89,7 +89,9 @@ public final class LocalConsole {
             ConsoleStay.announce(console.link());
             ConsoleStay.PROCESS.add(console.link());
         } catch (IOException e) {
-            throw new GridUnavailable("cannot start the web console: " + e.getMessage(), e);
+            throw new GridUnavailable(
+                    "cannot start the web console: " + e.getMessage() + "; choose another port, or 0 for any free port",
+                    e);
         } catch (LinkageError e) { // a library is missing, or the program has an old version of it
             throw new GridUnavailable(MISSING + " (" + e + ")", e);
         }

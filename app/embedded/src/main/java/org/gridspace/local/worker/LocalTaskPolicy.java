@@ -110,7 +110,12 @@ public final class LocalTaskPolicy {
         try {
             real = (writes && !Files.exists(path) ? Files.createDirectories(path) : path).toRealPath();
         } catch (IOException e) {
-            throw new IllegalArgumentException(refusal + (writes ? "it cannot be created" : "it does not exist"), e);
+            throw new IllegalArgumentException(
+                    refusal
+                            + (writes
+                                    ? "it cannot be created; check the permissions of its parent"
+                                    : "it does not exist; check the path"),
+                    e);
         }
         problemOf(path).ifPresent(problem -> {
             absent.forEach(created -> created.toFile().delete());
@@ -128,7 +133,7 @@ public final class LocalTaskPolicy {
     /** Returns why no policy may grant a path. */
     private static Optional<String> problemOf(Path path) {
         if (path.toString().contains("${")) {
-            return Optional.of("a policy cannot name a path that contains ${");
+            return Optional.of("a policy cannot name a path that contains ${; rename it");
         }
         try {
             SandboxProfile.compile(

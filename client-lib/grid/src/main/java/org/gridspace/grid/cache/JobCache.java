@@ -103,7 +103,8 @@ public final class JobCache {
             SpaceClients.addExitAction(cache.onExit);
             return cache;
         } catch (IOException | InvalidPathException e) {
-            job.print("Continuing without the cache, because its folder cannot be used: " + e);
+            job.print("Continuing without the cache, because its folder cannot be used: " + e
+                    + "; check its permissions and the free disk space");
             return null;
         }
     }

@@ -24,7 +24,9 @@ public final class SpaceFailures {
             return refused("the space rejected the task: ", cause);
         }
         return cause instanceof ConnectException
-                ? new GridUnavailable("the space " + space + " cannot be reached: " + cause.getMessage(), cause)
+                ? new GridUnavailable(
+                        "the space " + space + " cannot be reached: " + cause.getMessage() + "; run `gridspace doctor`",
+                        cause)
                 : new TaskFailed("cannot write the task to the space: " + cause.getMessage(), cause);
     }
 
@@ -37,7 +39,9 @@ public final class SpaceFailures {
                                 + "; submit its tasks to a new executor when the space has capacity: ",
                         cause)
                 : new GridUnavailable(
-                        "the connection to the space " + space + " is lost: " + cause.getMessage(), cause);
+                        "the connection to the space " + space + " is lost: " + cause.getMessage()
+                                + "; run `gridspace doctor`",
+                        cause);
     }
 
     private static Throwable causeOf(Throwable failure) {

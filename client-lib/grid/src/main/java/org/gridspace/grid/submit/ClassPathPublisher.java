@@ -100,7 +100,10 @@ public final class ClassPathPublisher {
             try {
                 classPath.add(place, program, loaded);
             } catch (IOException e) {
-                throw new IllegalArgumentException("the program's class path (" + place + ") cannot be read: " + e, e);
+                throw new IllegalArgumentException(
+                        "the program's class path (" + place + ") cannot be read: " + e
+                                + "; check that its files exist and are readable",
+                        e);
             }
         }
         classPath.warning = loaded.warning();

@@ -98,7 +98,8 @@ public final class JobInputStore implements AutoCloseable {
                     folder.omissions(name).ifPresent(DifferenceWarnings::report);
                     content = folder;
                 } catch (IOException e) {
-                    throw new IllegalArgumentException(what + " cannot be read: " + e, e);
+                    throw new IllegalArgumentException(
+                            what + " cannot be read: " + e + "; check the path and its permissions", e);
                 }
             }
             entries.add(entry(name, isFolder, storeRetained(what, content, content)));
@@ -144,9 +145,11 @@ public final class JobInputStore implements AutoCloseable {
         } catch (ProtocolException | ChunkRejectedException e) {
             throw rejected(what, e);
         } catch (FileSystemException e) {
-            throw new IllegalArgumentException(what + " cannot be read: " + e, e);
+            throw new IllegalArgumentException(
+                    what + " cannot be read: " + e + "; check the path and its permissions", e);
         } catch (IOException e) {
-            throw new GridUnavailable(what + " cannot be uploaded to the space: " + e.getMessage(), e);
+            throw new GridUnavailable(
+                    what + " cannot be uploaded to the space: " + e.getMessage() + "; run `gridspace doctor`", e);
         }
     }
 

@@ -94,7 +94,8 @@ public record AccessRules(String text, List<Rule> rules) {
             }
         }
         if (rules.stream().allMatch(rule -> rule.rights.isEmpty())) {
-            throw new IllegalArgumentException("no line of the access rules grants a right");
+            throw new IllegalArgumentException(
+                    "no line of the access rules grants a right; add one such as: role admin everything *");
         }
         return new AccessRules(String.join("\n", lines) + "\n", rules);
     }
@@ -137,7 +138,7 @@ public record AccessRules(String text, List<Rule> rules) {
                     rights(word).isEmpty()
                             ? "'" + word + "' is not a right; expected one of " + Arrays.toString(Right.values())
                                     + " or " + EVERYTHING
-                            : "'" + word + "' is given twice");
+                            : "'" + word + "' is given twice; remove one");
         } else if (spaces.isEmpty()) {
             throw new IllegalArgumentException(
                     "the rule for " + who + " names no space; add space names, or * for all spaces");

@@ -32,7 +32,8 @@ public final class BackupReader extends InputStream {
         this.in = new DataInputStream(in);
         byte[] start = bytes(Long.BYTES + Integer.BYTES);
         if (number(start, 0, Long.BYTES) != BackupWriter.MAGIC) {
-            throw new BackupDamagedException(name, 0, "the backup header is missing");
+            throw new BackupDamagedException(
+                    name, 0, "the backup header is missing; name a file that `gridspace backup` wrote");
         }
         long version = number(start, Long.BYTES, Integer.BYTES);
         if (version != BackupWriter.VERSION) {
@@ -46,7 +47,8 @@ public final class BackupReader extends InputStream {
         try {
             info = BackupInfo.of(block);
         } catch (IOException e) {
-            throw new BackupDamagedException(name, start.length, "the header does not identify a space");
+            throw new BackupDamagedException(
+                    name, start.length, "the header does not identify a space; use another copy");
         }
         position = block.length;
     }
@@ -64,12 +66,12 @@ public final class BackupReader extends InputStream {
         long from = offset;
         long length = number(bytes(Integer.BYTES), 0, Integer.BYTES);
         if (length > BackupWriter.BLOCK) {
-            throw new BackupDamagedException(name, from, "invalid block length " + length);
+            throw new BackupDamagedException(name, from, "invalid block length " + length + "; use another copy");
         }
         byte[] next = bytes((int) length);
         long expected = checksum.getValue();
         if (number(bytes(Integer.BYTES), 0, Integer.BYTES) != expected) {
-            throw new BackupDamagedException(name, from, "a block has a wrong checksum");
+            throw new BackupDamagedException(name, from, "a block has a wrong checksum; use another copy");
         }
         ended = length == 0;
         block = next;
@@ -82,7 +84,8 @@ public final class BackupReader extends InputStream {
         try {
             in.readFully(bytes);
         } catch (EOFException e) {
-            throw new BackupDamagedException(name, offset, "the data is truncated");
+            throw new BackupDamagedException(
+                    name, offset, "the data is truncated; use a complete file from `gridspace backup`");
         }
         checksum.update(bytes);
         offset += count;
@@ -127,7 +130,7 @@ public final class BackupReader extends InputStream {
             position = block.length;
         }
         if (in.read() >= 0) {
-            throw new BackupDamagedException(name, offset, "unexpected data follows the end marker");
+            throw new BackupDamagedException(name, offset, "unexpected data follows the end marker; use another copy");
         }
     }
 

@@ -114,7 +114,8 @@ public final class SpaceHost implements AutoCloseable {
         MemberCredentials keys = config.network().identity().credentials();
         if (keys != null && !keys.member().serves() && !config.network().isLoopback()) {
             throw new PolicyDenied(
-                    keys.member() + " may not host a space for other members; that requires the role host");
+                    keys.member()
+                            + " may not host a space for other members; that requires the role host. Join with a token from `gridspace keys issue NAME --role host`");
         }
         Deque<CloseStep> closeSteps = new ArrayDeque<>();
         try {

@@ -141,7 +141,8 @@ final class ConnectionAuthenticator implements AutoCloseable {
 
         private void welcome(Channel channel, AuthRequest authRequest) throws NotAdmitted {
             if (authRequest.purpose() != AuthRequest.Purpose.ENTER) {
-                throw new NotAdmitted("this address belongs to a space host, not a tracker");
+                throw new NotAdmitted(
+                        "this address belongs to a space host, not a tracker; use the tracker's port (4160 by default)");
             }
             String way = AuthRequest.localRoute(
                     (InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress());

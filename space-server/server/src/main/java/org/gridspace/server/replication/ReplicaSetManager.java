@@ -111,7 +111,7 @@ public final class ReplicaSetManager {
 
     private void requireReachable(HostPeer newcomer) throws IOException {
         if (host.peerHosts().queryFields(newcomer, NEWCOMER_TIMEOUT) == null) {
-            throw new IOException(newcomer.address() + " does not respond");
+            throw new IOException(newcomer.address() + " does not respond; start that host, or choose another");
         }
     }
 
@@ -171,7 +171,7 @@ public final class ReplicaSetManager {
     private int levelOf(HostPeer newcomer) throws IOException {
         ExtensionFields facts = host.peerHosts().queryFields(newcomer, HostRpc.FIRST_CONTACT_TIMEOUT);
         if (facts == null) {
-            throw new IOException(newcomer.address() + " does not respond");
+            throw new IOException(newcomer.address() + " does not respond; start that host, or choose another");
         }
         return facts.level();
     }
@@ -286,7 +286,8 @@ public final class ReplicaSetManager {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while adding a replica", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("host " + id + " was added as a replica, but does not respond", e);
+            throw new IOException(
+                    "host " + id + " was added as a replica, but does not respond; check that it is running", e);
         }
     }
 
@@ -329,7 +330,7 @@ public final class ReplicaSetManager {
                     .getGroupIds()
                     .contains(id);
         } catch (StatusRuntimeException e) {
-            throw new IOException(peer.getAddress() + " does not respond", e);
+            throw new IOException(peer.getAddress() + " does not respond; check that it is running", e);
         }
     }
 

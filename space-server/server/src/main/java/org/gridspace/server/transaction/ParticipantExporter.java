@@ -97,7 +97,8 @@ final class ParticipantExporter {
             return known.proxy;
         }
         if (closed || posts.size() >= MAX_MANAGERS) {
-            throw new ProxyRejectedException("this space has reached its limit on the number of transaction managers");
+            throw new ProxyRejectedException(
+                    "this space has reached its limit on the number of transaction managers; use one that it already knows");
         }
         return export(manager);
     }

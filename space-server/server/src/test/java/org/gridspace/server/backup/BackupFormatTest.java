@@ -64,7 +64,7 @@ class BackupFormatTest {
         }
         assertThatThrownBy(() -> read(Arrays.copyOf(whole, whole.length + 1)))
                 .hasMessage("b cannot be used as a backup (offset " + whole.length
-                        + "): unexpected data follows the end marker");
+                        + "): unexpected data follows the end marker; use another copy");
     }
 
     /** Each remaining block is valid on its own. */

@@ -142,7 +142,9 @@ class RestoreTest {
     void file_thatIsNoBackup_isRefused() throws Exception {
         Path file = Files.writeString(directory.resolve("notes"), "These are notes, and rather long ones.");
         assertThatThrownBy(() -> RestoreSource.from(file, "x"))
-                .hasMessage(file + " cannot be used as a backup (offset 0): the backup header is missing");
+                .hasMessage(
+                        file
+                                + " cannot be used as a backup (offset 0): the backup header is missing; name a file that `gridspace backup` wrote");
         assertThatThrownBy(() -> RestoreSource.from(directory, "x")).hasMessageContaining("not a backup file");
     }
 }

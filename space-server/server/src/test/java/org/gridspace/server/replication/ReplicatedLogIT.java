@@ -245,7 +245,7 @@ class ReplicatedLogIT {
 
             assertThatThrownBy(() -> founder.host().members().add(space, peer))
                     .isInstanceOf(IOException.class)
-                    .hasMessage(address + " does not respond");
+                    .hasMessage(address + " does not respond; start that host, or choose another");
         }
         assertThat(founder.host().members().of(space)).isEmpty();
     }

@@ -362,7 +362,8 @@ final class InputStore {
             }
             candidates = candidates == null ? evictableFor(input) : candidates;
             if (!candidates.hasNext()) {
-                String why = "not enough disk space on the worker: " + (ofAll == null ? ofJob : ofAll);
+                String why = "not enough disk space on the worker: " + (ofAll == null ? ofJob : ofAll)
+                        + "; use smaller inputs, or free disk space there";
                 throw quota.exceedsFixedLimits(job, jobChange)
                         ? new IOException(why)
                         : new WorkerFault(why, null, () -> !hasRoom(input, need));

@@ -128,7 +128,8 @@ public final class ResultAssembler {
         try {
             if (blobOutput == null && length > QueuedTaskEntry.MAX_BYTES) {
                 if (isSubtaskResult) {
-                    throw new IOException("a subtask may return at most " + QueuedTaskEntry.MAX_BYTES + " bytes");
+                    throw new IOException("a subtask may return at most " + QueuedTaskEntry.MAX_BYTES
+                            + " bytes; return less, or split the subtask");
                 }
                 blobOutput = pieces.store();
                 inlineBuffer.writeTo(blobOutput);

@@ -103,7 +103,9 @@ final class SandboxLevelDetector {
                         && (wasKilled || e.lastOutput().toString().contains("temporarily unavailable"))) {
                     continue;
                 } else if (wasKilled && e.ran().compareTo(SLOW) > 0) {
-                    throw new IOException("this machine is too busy to verify the sandbox: " + e.getMessage(), e);
+                    throw new IOException(
+                            "this machine is too busy to verify the sandbox: " + e.getMessage() + "; try again later",
+                            e);
                 }
                 throw new SandboxUnavailableException(
                         wasKilled

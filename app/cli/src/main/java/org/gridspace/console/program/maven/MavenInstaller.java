@@ -34,7 +34,8 @@ public final class MavenInstaller implements Function<Map<String, Path>, Path> {
                     .getBasedir()
                     .toPath();
         } catch (InstallationException e) {
-            String message = "cannot install into the local Maven repository: " + e.getMessage();
+            String message = "cannot install into the local Maven repository: " + e.getMessage()
+                    + "; check its permissions and the free disk space";
             throw new UncheckedIOException(message, new IOException(message, e));
         }
     }
