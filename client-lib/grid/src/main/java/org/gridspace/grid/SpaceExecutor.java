@@ -128,12 +128,12 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
 
     @Override
     public void release(Supplier<?> broadcast) {
-        master.release(Objects.requireNonNull(broadcast));
+        master.release(Objects.requireNonNull(broadcast, "broadcast must not be null"));
     }
 
     @Override
     public <T extends @Nullable Object> Supplier<T> perProcess(GridCallable<? extends T> factory) {
-        return master.perProcess(Objects.requireNonNull(factory));
+        return master.perProcess(Objects.requireNonNull(factory, "factory must not be null"));
     }
 
     @Override
