@@ -50,6 +50,7 @@
          off. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.properties/>
+    <api.doclint>none</api.doclint> <!-- the profile checks turns it on -->
     <!-- For the profile incremental: the module's jar, and the files outside the module and its dependencies that its packaging uses, as Ant
          patterns relative to the checkout. -->
     <packaging.jar>${project.build.directory}/${project.build.finalName}.jar</packaging.jar>
@@ -396,6 +397,7 @@
       <!-- All style checks and static analysis that can fail the build. -Dquick, which the launcher uses, skips them. -->
       <id>checks</id>
       <activation><property><name>!quick</name></property></activation>
+      <properties><api.doclint>all,-missing</api.doclint></properties>
       <build>
         <plugins>
           <plugin>

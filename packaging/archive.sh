@@ -8,12 +8,18 @@ name=gridspace-$version-linux-x86_64
 stage=$(mktemp -d)
 trap 'rm -rf "$stage"' EXIT
 
-mkdir -p "$stage/$name/bin"
+mkdir -p "$stage/$name/bin" "$stage/$name/examples/raytracer"
 cp "$root/gridspace" "$root/gridspace.cmd" "$root/packaging/share-classes.sh" "$stage/$name/bin/"
 cp -a "$dist/lib" "$dist/codebase" "$dist/peers" "$dist/policy" "$dist/runtime-image" "$dist/tools" "$stage/$name/"
 cp -r "$root/README.md" "$root/CONTRIBUTING.md" "$root/LICENSE" "$root/NOTICE" "$root/docs" "$stage/$name/"
-install -D -m 644 "$root/examples/raytracer/raytracer.png" "$stage/$name/examples/raytracer/raytracer.png"    # shown in the README
-tar -C "$stage" --owner=0 --group=0 --numeric-owner --sort=name -czf "$out/$name.tar.gz.part" "$name"
+cp "$root/examples/raytracer/raytracer.png" "$stage/$name/examples/raytracer/"    # shown in the README
+chmod -R go=rX "$stage/$name"    # whatever the umask of the build
+case "$(tar --version 2>&1)" in
+  *GNU*) set -- --owner=0 --group=0 --sort=name ;;
+  *bsdtar*) set -- --uid 0 --gid 0 ;;
+  *) set -- ;;
+esac
+tar -C "$stage" "$@" --numeric-owner -czf "$out/$name.tar.gz.part" "$name"
 mv "$out/$name.tar.gz.part" "$out/$name.tar.gz"
 
 mkdir "$stage/unpacked"
