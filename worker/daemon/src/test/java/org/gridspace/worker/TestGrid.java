@@ -36,7 +36,9 @@ import org.gridspace.tracker.TrackerServer;
 final class TestGrid implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(120);
     static final String SPACE = "test";
-    private static final Path POLICY = SourceCheckout.file("policy/worker.policy");
+
+    /** Not resolved here, because processes that cannot read the checkout use this class's constants. */
+    private static final String POLICY = "policy/worker.policy";
 
     private final TrackerServer tracker;
     private final TestSpace space;
@@ -78,12 +80,14 @@ final class TestGrid implements AutoCloseable {
     }
 
     static WorkerConfig config(GridNetwork network) {
-        return WorkerConfig.of(network, POLICY).withSlots(1).withHold(Duration.ofSeconds(2));
+        return WorkerConfig.of(network, SourceCheckout.file(POLICY))
+                .withSlots(1)
+                .withHold(Duration.ofSeconds(2));
     }
 
     /** Starts worker processes with one slot each and task leases of 2 seconds, and waits until they are ready. */
     void startWorkers(int count) throws IOException {
-        startWorkers(count, POLICY);
+        startWorkers(count, SourceCheckout.file(POLICY));
     }
 
     /** Starts worker processes with the given policy file and extra JVM options, and waits until they are ready. */
