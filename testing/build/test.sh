@@ -188,6 +188,7 @@ with_linters() {
 
 run_tests() {
   rm -rf "$logs/reports"
+  umask 022 # tests create files for processes of other users
   exec "$JAVA_HOME/bin/java" "@$logs/test-jvm.args" $forks org.gridspace.testkit.queue.TestRun "$@"
 }
 

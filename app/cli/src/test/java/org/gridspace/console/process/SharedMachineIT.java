@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.gridspace.disk.Os;
-import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,21 +57,17 @@ class SharedMachineIT {
     @BeforeEach
     void createMachine() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can act as two users");
-        Os.setMode(folder, "rwxr-xr-x");
+        Unpacked.into(folder);
         Files.writeString(folder.resolve("Sum.java"), PROGRAM);
-        Launched namespace = Launched.shell(List.of("unshare", "--net", "--mount"), """
+        Launched namespace =
+                Launched.shell(List.of("unshare", "--net", "--mount"), """
                 set -e
                 cd %s
                 ip link set lo up
-                mkdir -m 755 dist bin
-                mount --bind %s dist
-                install -m 755 %s bin/gridspace
-                for part in lib policy runtime-image codebase; do ln -s dist/$part; done
                 for user in %d %d; do install -d -m 755 -o $user home$user; done
                 echo READY machine
                 exec cat
-                """.formatted(
-                        folder, Launched.DIST, SourceCheckout.file("gridspace"), OWNER, NEIGHBOUR));
+                """.formatted(folder, OWNER, NEIGHBOUR));
         started.add(namespace);
         namespace.awaitReady();
         machine = List.of(

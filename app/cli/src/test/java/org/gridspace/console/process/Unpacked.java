@@ -1,18 +1,22 @@
 package org.gridspace.console.process;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.gridspace.testkit.SourceCheckout;
 
 /**
  * A directory laid out like an unpacked release archive: launcher, jars, policies and runtime image. The code must be
- * copied into it, because symbolic links do not work.
+ * copied into it, because symbolic links do not work. All users can read the copy, even if the checkout is private.
  */
 final class Unpacked {
+    private static final String COPY = """
+            cp -a "$0/lib" "$0/policy" "$0/runtime-image" "$0/codebase" .
+            mkdir bin
+            cp -p "$1" bin/
+            chmod -R go=rX .
+            """;
+
     private final Path home;
 
     private Unpacked(Path home) {
@@ -20,15 +24,11 @@ final class Unpacked {
     }
 
     static Unpacked into(Path home) throws IOException, InterruptedException {
-        Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
-        for (String part : List.of("lib", "policy", "runtime-image")) {
-            List<String> copy = List.of("cp", "-a", Launched.DIST.resolve(part).toString(), home.toString());
-            if (new ProcessBuilder(copy).inheritIO().start().waitFor() != 0) {
-                throw new IOException("can't copy " + part);
-            }
+        Path launcher = SourceCheckout.file("gridspace");
+        var copy = new ProcessBuilder("sh", "-ec", COPY, Launched.DIST.toString(), launcher.toString());
+        if (copy.directory(home.toFile()).inheritIO().start().waitFor() != 0) {
+            throw new IOException("cannot copy the distribution to " + home);
         }
-        Files.createDirectory(home.resolve("bin"));
-        Files.copy(SourceCheckout.file("gridspace"), home.resolve("bin/gridspace"), StandardCopyOption.COPY_ATTRIBUTES);
         return new Unpacked(home);
     }
 

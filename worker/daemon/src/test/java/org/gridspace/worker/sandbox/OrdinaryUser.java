@@ -15,7 +15,7 @@ import org.gridspace.child.image.SandboxImage;
 
 /**
  * Starts test classes as a non-root user. That user may be unable to read root's files, so the class path and runtime
- * image are copied to a world-readable directory. If the tests do not run as root, the current user is used.
+ * image are copied to a world-readable directory, in which the classes also start. If the tests do not run as root, the current user is used.
  */
 public final class OrdinaryUser {
     private static final String USER = "1000";
@@ -51,7 +51,7 @@ public final class OrdinaryUser {
         Path image = folder.resolve("image");
         copy(SandboxImage.find(folder, false).home(), image);
         return new OrdinaryUser(
-                List.of("setpriv", "--reuid", USER, "--regid", USER, "--clear-groups"),
+                List.of("env", "-C", folder.toString(), "setpriv", "--reuid", USER, "--regid", USER, "--clear-groups"),
                 List.of("-D" + SandboxImage.PROPERTY + "=" + image, "-cp", String.join(File.pathSeparator, classPath)));
     }
 
