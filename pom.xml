@@ -55,6 +55,8 @@
          patterns relative to the checkout. -->
     <packaging.jar>${project.build.directory}/${project.build.finalName}.jar</packaging.jar>
     <packaging.inputs/>
+    <!-- A release contains only the modules that set this to false. Each of them needs a name, a flattened POM and a sources jar. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
     <forkCount>1C</forkCount>
     <argLine>-XX:+UseSerialGC -XX:-UsePerfData -XX:MetaspaceSize=64m ${test.compiler} ${test.properties}</argLine>
     <!-- libraries -->
@@ -389,6 +391,43 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- For packaging/release.sh: adds Javadoc jars, and deploys to target/repository without installing anything. -->
+      <id>release</id>
+      <properties>
+        <javadoc.phase>verify</javadoc.phase>
+        <maven.install.skip>true</maven.install.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <skip>${maven.deploy.skip}</skip>
+              <doclint>none</doclint>
+              <legacyMode>true</legacyMode> <!-- uses the class path, because the jars of River are not valid modules -->
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <use>false</use>
+              <bottom>These types are internal. The supported API is in gridspace-client.</bottom>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            </configuration>
+            <executions>
+              <execution><id>javadoc</id><phase>${javadoc.phase}</phase><goals><goal>jar</goal></goals></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Not a property, which the user's settings could replace with the address of a server. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <configuration>
+              <altReleaseDeploymentRepository>release-folder::file:./target/repository</altReleaseDeploymentRepository>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -7,9 +7,11 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>gridspace-client</artifactId>
+  <name>Gridspace Client</name>
   <description>The client library for applications in a single jar: the JavaSpace05 proxy, discovery and the grid API</description>
 
   <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <!-- Recreates the jar without classes before shading. Otherwise, stale classes from an earlier build would take precedence over those of the
          modules. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
@@ -240,6 +242,11 @@
       <!-- This profile deletes the jar itself when the jar is out of date. -->
       <id>incremental</id>
       <properties><maven.jar.forceCreation>false</maven.jar.forceCreation></properties>
+    </profile>
+    <profile>
+      <!-- This module builds its own Javadoc. -->
+      <id>release</id>
+      <properties><javadoc.phase>none</javadoc.phase></properties>
     </profile>
   </profiles>
 </project>

@@ -7,7 +7,10 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>gridspace-tracker</artifactId>
+  <name>Gridspace Tracker</name>
   <description>The grid's tracker: an embedded Reggie lookup service with a /peers endpoint and a codebase server</description>
+
+  <properties><maven.deploy.skip>false</maven.deploy.skip></properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # deb.sh [FOLDER]: builds the Debian package of this checkout in FOLDER (default: app/cli/target) and prints its path. Requires
-# dpkg-deb, but not root.
+# dpkg-deb, but not root. GRIDSPACE_DEB_MAINTAINER and GRIDSPACE_DEB_HOMEPAGE set the fields with those names.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(dirname "$here")
@@ -10,10 +10,13 @@ out=${1:-$root/app/cli/target}
 [ -n "${GRIDSPACE_BUILT:-}" ] || "$root/gridspace" --version > /dev/null
 
 # A snapshot version includes the commit time, so that later commits sort higher and all snapshots sort before their release.
+# A version such as 1.0-rc1 also sorts before its release.
 release=$(basename "$dist"/lib/gridspace-cli-[0-9]*.jar .jar)
 release=${release#gridspace-cli-}
 moment=$(git -C "$root" log -1 --format=%ct 2> /dev/null || date +%s)
-version=${GRIDSPACE_DEB_VERSION:-${release/-SNAPSHOT/"~$(date -u -d "@$moment" +%Y%m%d%H%M%S)"}}
+release=${release/-SNAPSHOT/"-$(date -u -d "@$moment" +%Y%m%d%H%M%S)"}
+version=${GRIDSPACE_DEB_VERSION:-${release//-/"~"}}
+[ -n "${GRIDSPACE_DEB_MAINTAINER:-}" ] || echo 'deb.sh: GRIDSPACE_DEB_MAINTAINER is not set, so the maintainer is "unknown"' >&2
 
 umask 022
 stage=$(mktemp -d)
@@ -39,7 +42,11 @@ for script in preinst prerm postinst; do
   sed -i "/^#USER_UNITS#$/{r $here/debian/user-units.sh
 d}" "$stage/DEBIAN/$script"
 done
-sed "s/@VERSION@/$version/; s/@KILOBYTES@/$kilobytes/" "$here/debian/control" > "$stage/DEBIAN/control"
+{
+  sed "s/@VERSION@/$version/; s/@KILOBYTES@/$kilobytes/" "$here/debian/control"
+  printf 'Maintainer: %s\n' "${GRIDSPACE_DEB_MAINTAINER:-unknown}" # without the field, every later run of dpkg would warn
+  [ -z "${GRIDSPACE_DEB_HOMEPAGE:-}" ] || printf 'Homepage: %s\n' "$GRIDSPACE_DEB_HOMEPAGE"
+} > "$stage/DEBIAN/control"
 echo /etc/gridspace/node.conf > "$stage/DEBIAN/conffiles"
 (cd "$stage" && find usr -type f -print0 | sort -z | xargs -0 md5sum > DEBIAN/md5sums)
 

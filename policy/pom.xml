@@ -7,7 +7,10 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>gridspace-policy</artifactId>
+  <name>Gridspace Policy</name>
   <description>The policy file for each role, the policy parser, and the translation of a policy into sandbox settings</description>
+
+  <properties><maven.deploy.skip>false</maven.deploy.skip></properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>

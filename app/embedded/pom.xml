@@ -8,7 +8,10 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-local</artifactId>
+  <name>Gridspace Local</name>
   <description>Grid.local: an embedded grid whose workers run tasks in sandbox processes</description>
+
+  <properties><maven.deploy.skip>false</maven.deploy.skip></properties>
 
   <dependencies>
     <dependency>

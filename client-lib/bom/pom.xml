@@ -9,7 +9,10 @@
   </parent>
   <artifactId>gridspace-bom</artifactId>
   <packaging>pom</packaging>
+  <name>Gridspace BOM</name>
   <description>Bill of materials with matching versions of the artifacts that applications use</description>
+
+  <properties><maven.deploy.skip>false</maven.deploy.skip></properties>
 
   <dependencyManagement>
     <dependencies>

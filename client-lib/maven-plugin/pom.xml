@@ -9,7 +9,10 @@
   </parent>
   <artifactId>gridspace-maven-plugin</artifactId>
   <packaging>maven-plugin</packaging>
+  <name>Gridspace Maven Plugin</name>
   <description>Maven plugin that weaves the shared object classes of a project at build time</description>
+
+  <properties><maven.deploy.skip>false</maven.deploy.skip></properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
@@ -30,6 +33,7 @@
         </configuration>
       </plugin>
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId></plugin>
     </plugins>
   </build>
 </project>

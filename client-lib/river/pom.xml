@@ -8,7 +8,10 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-river</artifactId>
+  <name>Gridspace River</name>
   <description>Apache River 2.2.3 in one artifact, without its dependency on java.rmi.activation, which JDK 17 removed</description>
+
+  <properties><maven.deploy.skip>false</maven.deploy.skip></properties>
 
   <dependencies>
     <dependency><groupId>net.jini</groupId><artifactId>jsk-platform</artifactId><version>${river.version}</version></dependency>

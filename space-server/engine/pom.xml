@@ -8,7 +8,10 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-engine</artifactId>
+  <name>Gridspace Engine</name>
   <description>The state machine that implements a space, and the binary format of its commands and snapshots</description>
+
+  <properties><maven.deploy.skip>false</maven.deploy.skip></properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>

@@ -8,7 +8,10 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-web-ui</artifactId>
+  <name>Gridspace Console</name>
   <description>The web console for inspecting spaces in a browser</description>
+
+  <properties><maven.deploy.skip>false</maven.deploy.skip></properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>

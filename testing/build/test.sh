@@ -87,6 +87,7 @@ install_packages() {
     need /usr/bin/python3 python3
     need make make
     need ffmpeg ffmpeg
+    [ -z "$wants_signing" ] || need gpg-agent gnupg
   fi
   if [ "$(id -u)" != 0 ] || ! command -v apt-get > /dev/null; then
     [ -z "$system_tests" ] || need promtool prometheus
@@ -202,7 +203,8 @@ if [ "$mode" = --lint ]; then
   exit
 fi
 
-wants_cluster=''
+wants_cluster='' wants_signing=''
+case " $* " in *' --all '* | *' ReleaseIT '*) wants_signing=yes ;; esac
 case " $* " in *' --all '* | *' SshIT '* | *' SlurmIT '*) wants_cluster=yes ;; esac
 case " $* " in *' --all '* | *' KubernetesIT '*) install_kubernetes ;; esac
 install_packages

@@ -8,9 +8,11 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-worker</artifactId>
+  <name>Gridspace Worker</name>
   <description>The worker, which takes tasks, runs them in sandbox processes and writes their results</description>
 
   <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <test.compiler>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/testing/build/optimize-hashes.json"</test.compiler>
     <test.properties>"-Dgridspace.sandbox.jvm-options=-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5"</test.properties>
   </properties>

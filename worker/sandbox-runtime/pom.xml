@@ -8,7 +8,10 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>gridspace-sandbox-runtime</artifactId>
+  <name>Gridspace Sandbox Runtime</name>
   <description>The code that runs inside a sandbox process: loads a job's jar and runs its tasks</description>
+
+  <properties><maven.deploy.skip>false</maven.deploy.skip></properties>
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>

@@ -27,7 +27,7 @@ class NewProjectIT {
 
     @Test
     void new_folderWithBlanks_isAProjectThatBuildsPassesItsTestsAndRuns() throws Exception {
-        String repository = "-Dmaven.repo.local=" + repositoryWithoutOurs();
+        String repository = "-Dmaven.repo.local=" + repositoryWithoutOurs(folder);
         try (Launched made = Launched.gridspaceIn(folder, List.of(repository), "new", "my first program")) {
             assertThat(made.awaitExit(PATIENCE)).as("%s", made.err()).isZero();
             assertThat(made.out()).contains("  cd 'my first program'", "  java -jar target/my-first-program.jar");
@@ -86,10 +86,8 @@ class NewProjectIT {
                 """);
     }
 
-    /**
-     * Returns a local Maven repository that contains everything except this release, which the command must install.
-     */
-    private Path repositoryWithoutOurs() throws IOException, URISyntaxException {
+    /** Creates a local Maven repository in the folder that contains everything except Gridspace. */
+    static Path repositoryWithoutOurs(Path folder) throws IOException, URISyntaxException {
         Path all = Path.of(
                 Test.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         while (!all.endsWith("org")) {

@@ -102,6 +102,44 @@ class PackagingTest {
         assertThat(resources).noneMatch(resource -> resource.contains("gridspace-keys"));
     }
 
+    /** Each argument is added to a valid command, in a folder that contains the file {@code notes}. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            ~~                                  | missing: FOLDER
+            out --version 1.0-SNAPSHOT          | cannot be a snapshot
+            out --version 1/2                   | --version must look like 1.0.0
+            out --url example.org               | --url must be a URL
+            out --email 'A <a@example.invalid>' | --email must be an e-mail address
+            out --name ' '                      | --name needs a value
+            out --name --key k                  | --name needs a value
+            out --name '${env.HOME}'            | --name must be one line
+            out --name "$(printf 'A\\nB: c')"   | --name must be one line
+            out --name "$(printf 'Zo\\353')"    | --name must be text in UTF-8
+            out --name Two Words                | put quotes around a value
+            .                                   | is not an empty folder
+            """)
+    void release_withABadArgument_isRefusedBeforeAnythingIsWritten(String bad, String reason, @TempDir Path folder)
+            throws Exception {
+        Files.createFile(folder.resolve("notes"));
+        String valid = "--version 1.0 --url https://example.org --scm https://example.org --name A --email a@a.invalid";
+
+        assertThat(refusalOfRelease(folder, valid + " " + bad)).contains(reason);
+        assertThat(folder.toFile().list()).containsExactly("notes");
+    }
+
+    @Test
+    void release_withoutThePublishersValues_namesThemAll(@TempDir Path folder) throws Exception {
+        assertThat(refusalOfRelease(folder, "out")).contains("missing: --version --url --scm --name --email");
+    }
+
+    private static String refusalOfRelease(Path folder, String arguments) throws InterruptedException {
+        String script = "cd '%s' && '%s' %s".formatted(folder, SourceCheckout.file("packaging/release.sh"), arguments);
+        try (Launched release = Launched.shell(List.of(), script)) {
+            assertThat(release.awaitExit(Launched.LONGEST)).isEqualTo(2);
+            return release.err().get(0);
+        }
+    }
+
     @Test
     void upgrade_restartsTheNodesOfUsersWhoRunOne(@TempDir Path folder) throws Exception {
         Os.setMode(Files.writeString(folder.resolve("systemctl"), """
