@@ -233,10 +233,8 @@ public final class Gossip {
                 door = opened;
                 now.peerCache.storeOwn(opened.endpoint());
             } catch (IOException e) {
-                LOG.log(
-                        Level.WARNING,
-                        "Cannot open a gossip port; other members can find" + " this one only through a tracker: "
-                                + e.getMessage());
+                String effect = "other members can find this one only through a tracker";
+                LOG.log(Level.WARNING, "Cannot open a gossip port; " + effect + ": " + e.getMessage());
             }
         }
         return ownEndpoint();
@@ -254,7 +252,7 @@ public final class Gossip {
         return Optional.ofNullable(ownEndpoint()).map(GossipEndpoint::place);
     }
 
-    /** Returns the address of the member that most recently answered a gossip request, if any has. */
+    /** Returns the address of a member that has answered and is not a lender, preferably the last to name a space. */
     public Optional<HostPort> informant() {
         return Optional.ofNullable(informant);
     }
@@ -280,6 +278,11 @@ public final class Gossip {
                 .toList();
     }
 
+    /** Returns the trackers that should answer but do not. */
+    public Stream<TrackerAddress> lostTrackers() {
+        return searches.stream().flatMap(search -> search.lost().stream()).distinct();
+    }
+
     /** Asks each tracker that answers discovery for its members, and waits at most {@code timeout} for each. */
     public List<TrackerListing> listings(Duration timeout) {
         Map<TrackerAddress, ServiceRegistrar> trackers = new LinkedHashMap<>();
@@ -298,9 +301,8 @@ public final class Gossip {
     /** Exchanges messages with another process, and returns its reply, which includes the result of the query. */
     GossipMessage exchange(GossipEndpoint other, Identity identity, @Nullable MemberQuery query) throws IOException {
         GossipMessage reply = GossipServer.call(other, identity, () -> message(null, query));
-        informant = other.place();
         forwarding.replied(other, reply, known.size());
-        told(reply);
+        told(reply, other.place());
         return reply;
     }
 
@@ -350,6 +352,16 @@ public final class Gossip {
         return isAlone && now() - lastExchangeMillis < GridMember.LEASE_MILLIS;
     }
 
+    /**
+     * Returns whether gossip can answer queries. Members that know no space prove nothing if they are lenders, or while
+     * a tracker may only be slow.
+     */
+    boolean canAnswer(TrackerDiscovery search) {
+        return replacesTrackers()
+                && (members().anyMatch(member -> MemberQuery.SPACES.matches(member.info()))
+                        || informant != null && search.awaited() == TrackerStatus.REFUSED);
+    }
+
     /** Returns whether this process has just lost its trackers, and waits for them before it contacts other members. */
     public boolean isPostponed() {
         ActiveState now = active;
@@ -373,7 +385,7 @@ public final class Gossip {
             if (search.getRegistrars().length > 0) { // the trackers are silent, but not yet known to be lost
                 fallBackToContacts();
             }
-            boolean isAnswered = replacesTrackers();
+            boolean isAnswered = canAnswer(search);
             if (isAnswered && known.isLarge(now())) {
                 isAnswered = forwarding.forward(
                         query,
@@ -532,18 +544,20 @@ public final class Gossip {
         return endpoints.filter(each -> seen.add(each.place())).toList();
     }
 
-    /** Merges the sightings that another process has sent in an exchange. */
-    private void told(GossipMessage message) {
+    /** Merges the sightings that another process has sent. {@code replier} is its address, or null if it has called. */
+    private void told(GossipMessage message, @Nullable HostPort replier) {
         MembershipTable.News news = known.merge(message, now());
-        boolean replacedTrackers = replacesTrackers();
-        lastExchangeMillis = now();
+        boolean wasInformed = replacesTrackers() && informant != null;
         if (!message.isFromLender()) { // a lender must not choose addresses to which this process connects
             List<FoundMember> members =
                     message.sightings().stream().map(MemberSighting::member).toList();
             searches.forEach(search -> search.learnFrom(members, false));
+            boolean namesSpace = members.stream().map(FoundMember::info).anyMatch(MemberQuery.SPACES::matches);
+            informant = replier != null && (namesSpace || informant == null) ? replier : informant;
         }
+        lastExchangeMillis = now();
         ActiveState now = active;
-        if (now != null && (news != MembershipTable.News.NONE || !replacedTrackers || !isAlone)) {
+        if (now != null && (news != MembershipTable.News.NONE || !wasInformed || !isAlone)) {
             if (news == MembershipTable.News.DEMAND) {
                 now.rounds.spread(GossipPlan.RELAYED);
             }
@@ -559,7 +573,7 @@ public final class Gossip {
     /** Answers a gossip request. Asks this process's trackers first, because the caller cannot reach any. */
     private GossipMessage answer(GossipMessage request) {
         searchWithTracker().ifPresent(search -> lookUpFor(request, search));
-        told(request);
+        told(request, null);
         return message(request.query(), null);
     }
 

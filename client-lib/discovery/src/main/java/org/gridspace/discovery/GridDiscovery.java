@@ -185,7 +185,7 @@ public final class GridDiscovery implements AutoCloseable {
 
     /**
      * Waits for a space that is alive. The applicable limit depends on whether the trackers list the space, and is
-     * measured from the time of that answer.
+     * measured from the time of that answer. While only other members answer, the limit for the trackers applies too.
      *
      * @param name the name of the space, or null for any space
      * @param limit the time limits
@@ -210,7 +210,8 @@ public final class GridDiscovery implements AutoCloseable {
                 continue;
             }
             if (look.answers() > 0) {
-                Duration now = listed.isEmpty() ? limit.absent() : limit.silent();
+                TrackerStatus space = listed.isEmpty() ? TrackerStatus.REFUSED : TrackerStatus.SILENT;
+                Duration now = space.better(search.awaited()).timeout(limit);
                 since = now.equals(timeLimit) ? since : System.nanoTime();
                 timeLimit = now;
             }
@@ -277,6 +278,11 @@ public final class GridDiscovery implements AutoCloseable {
         return List.copyOf(search.answering().keySet());
     }
 
+    /** Returns the trackers that were specified or have answered before, and that do not answer now. Does not block. */
+    public List<TrackerAddress> lostTrackers() {
+        return search.lost();
+    }
+
     /** Returns the addresses to which lookups are sent. */
     List<TrackerAddress> lookupAddresses() {
         return search.answering().entrySet().stream()
@@ -295,7 +301,7 @@ public final class GridDiscovery implements AutoCloseable {
     }
 
     /** Returns whether something accepts connections at the address of a tracker. */
-    boolean isAnythingThere() {
+    public boolean isAnythingThere() {
         return search.isAnythingThere();
     }
 

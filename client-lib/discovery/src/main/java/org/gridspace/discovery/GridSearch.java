@@ -22,10 +22,12 @@ public final class GridSearch implements AutoCloseable {
 
     private static final String ADVICE = "; run `gridspace doctor` to find the cause";
 
+    private final GridNetwork network;
     private final GridDiscovery discovery;
     private final WaitLimit limit;
 
-    private GridSearch(GridDiscovery discovery, WaitLimit limit) {
+    private GridSearch(GridNetwork network, GridDiscovery discovery, WaitLimit limit) {
+        this.network = network;
         this.discovery = discovery;
         this.limit = limit;
     }
@@ -42,7 +44,7 @@ public final class GridSearch implements AutoCloseable {
         boolean found = false;
         try {
             long start = System.nanoTime();
-            found = discovery.awaitTracker(limit);
+            found = discovery.awaitTracker(limit) || discovery.awaitTracker(leftForPeers(network.gossip(), limit, start));
             IOException refusal = found ? null : discovery.refusal().orElse(null);
             if (refusal != null) {
                 String reason = String.valueOf(refusal.getMessage());
@@ -50,16 +52,30 @@ public final class GridSearch implements AutoCloseable {
                         ? new PolicyDenied(reason, refusal)
                         : new GridUnavailable(reason, refusal);
             } else if (!found) {
-                throw new GridUnavailable("no tracker answers " + where(network)
-                        + (discovery.isAnythingThere() ? ", although the port is open" : "") + norPeers(network)
-                        + "; gave up after " + elapsed(start) + ADVICE);
+                throw new GridUnavailable(nobody(network, discovery) + "; gave up after " + elapsed(start) + ADVICE);
             }
-            return new GridSearch(discovery, limit);
+            return new GridSearch(network, discovery, limit);
         } finally {
             if (!found) {
                 discovery.close();
             }
         }
+    }
+
+    /** Returns how much longer to wait for the specified members, which get as much time as a tracker in their state. */
+    private static Duration leftForPeers(Gossip gossip, WaitLimit limit, long startNanos) {
+        if (gossip.replacesTrackers() || gossip.refusal().isPresent()) {
+            return Duration.ZERO;
+        }
+        List<PortProbe> ports = PortProbe.of(gossip.peers(), PROBE);
+        Duration silent = ports.contains(PortProbe.SILENT) ? limit.silent() : Duration.ZERO;
+        return (ports.contains(PortProbe.OPEN) ? limit.longest() : silent).minusNanos(System.nanoTime() - startNanos);
+    }
+
+    private static String nobody(GridNetwork network, GridDiscovery discovery) {
+        return "no tracker answers " + where(network)
+                + (discovery.isAnythingThere() ? ", although the port is open" : "")
+                + (network.gossip().replacesTrackers() ? ", nor a member that knows the space" : norPeers(network));
     }
 
     /**
@@ -126,10 +142,8 @@ public final class GridSearch implements AutoCloseable {
             return noList("spaces");
         }
         List<FoundSpace> spaces = discovery.spacesAmong(members.get());
-        if (name == null) {
-            return spaces.isEmpty()
-                    ? "no space is registered"
-                    : "no space answers; registered spaces: " + names(spaces) + ADVICE;
+        if (name == null && !spaces.isEmpty()) {
+            return "no space answers; registered spaces: " + names(spaces) + ADVICE;
         }
         for (FoundSpace space : spaces) {
             if (space.address().name().equals(name)) {
@@ -137,14 +151,19 @@ public final class GridSearch implements AutoCloseable {
                         + HostPort.text(space.address().host(), space.address().port()) + ADVICE;
             }
         }
-        return "no space named '" + name + "' is registered; "
-                + (spaces.isEmpty() ? "the grid has no spaces" : "registered spaces: " + names(spaces));
+        if (discovery.trackers().isEmpty() && !network.trackers().isEmpty()) {
+            return nobody(network, discovery) + (spaces.isEmpty() ? "" : "; known spaces: " + names(spaces)) + ADVICE;
+        }
+        return (name == null ? "no space is registered; " : "no space named '" + name + "' is registered; ")
+                + (spaces.isEmpty() ? "start one with `gridspace space NAME`" : "registered spaces: " + names(spaces));
     }
 
     private String noList(String what) {
         String ports = discovery.lookupAddresses().stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return "a tracker was found, but it did not return the list of " + what + " in time"
-                + (ports.isEmpty() ? "" : "; a firewall may block its lookup service at " + ports) + ADVICE;
+        return ports.isEmpty()
+                ? nobody(network, discovery) + ADVICE
+                : "a tracker was found, but it did not return the list of " + what + " in time"
+                        + "; a firewall may block its lookup service at " + ports + ADVICE;
     }
 
     private static String names(List<FoundSpace> spaces) {

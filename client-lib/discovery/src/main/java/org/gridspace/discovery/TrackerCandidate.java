@@ -35,6 +35,11 @@ final class TrackerCandidate {
     Future<?> nextCheck;
 
     boolean isBeingChecked;
+    boolean hasAnswered;
+
+    /** Whether the last check has failed, although the tracker was specified or has answered before. */
+    boolean isLost;
+
     private long silentSinceNanos;
     private boolean silent;
     private boolean warned;

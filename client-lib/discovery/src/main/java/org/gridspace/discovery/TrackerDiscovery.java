@@ -160,6 +160,14 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
                 .toList();
     }
 
+    /** Returns the trackers that were specified or have answered, and whose last check has failed. */
+    synchronized List<TrackerAddress> lost() {
+        return candidates.values().stream()
+                .filter(candidate -> candidate.isLost)
+                .map(candidate -> candidate.address)
+                .toList();
+    }
+
     /** Adds the trackers that members report. {@code areListed} is true if trackers listed these members. */
     synchronized void learnFrom(List<FoundMember> members, boolean areListed) {
         if (gossip != Gossip.NONE) {
@@ -402,6 +410,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
             adopt(candidate, result, isForeign);
             if (candidate.answer == null
                     && !candidate.given
+                    && !(candidate.isLost && found.isEmpty())
                     && System.nanoTime() - candidate.lastReportedNanos > HEARD_NANOS) {
                 candidates.remove(candidate.address);
                 candidate.releaseProbe();
@@ -425,6 +434,8 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         assert Thread.holdsLock(this);
         UnicastDiscovery.DiscoveredTracker answer = isForeign ? null : result.answer();
         candidate.answer = answer;
+        candidate.hasAnswered |= answer != null;
+        candidate.isLost = answer == null && !isForeign && (candidate.given || candidate.hasAnswered);
         candidate.refusal = result.refusal();
         if (answer != null && candidate.given) {
             ownGroups.addAll(List.of(answer.groups()));
@@ -434,7 +445,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
             spreadMillis = Math.max(spreadMillis, ProbeSchedule.spreadMillis(session.connections()));
         }
         boolean isDeniedByStranger = result.status() == TrackerStatus.DENIED && !candidate.given;
-        note(candidate, isDeniedByStranger ? TrackerStatus.REFUSED : result.status());
+        note(candidate, isDeniedByStranger || isForeign ? TrackerStatus.REFUSED : result.status());
         if (!candidate.isLearned() && !isForeign) {
             candidate.report(result.problem());
         }
@@ -469,7 +480,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         long start = System.nanoTime();
         TrackerStatus last = status();
         long since = start;
-        while (found.isEmpty() && !closed && !gossip.replacesTrackers()) {
+        while (found.isEmpty() && !closed && !gossip.canAnswer(this)) {
             TrackerStatus status = status();
             long now = System.nanoTime();
             if (status != last) {
@@ -500,6 +511,14 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
                 .findFirst();
     }
 
+    /** Returns the best status of the known trackers while none answers, or {@code REFUSED} if none is worth a wait. */
+    synchronized TrackerStatus awaited() {
+        return candidates.values().stream()
+                .filter(candidate -> found.isEmpty())
+                .map(candidate -> candidate.status)
+                .reduce(TrackerStatus.REFUSED, TrackerStatus::better);
+    }
+
     /** Returns the best status of any tracker. */
     private TrackerStatus status() {
         assert Thread.holdsLock(this);
@@ -508,7 +527,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         return candidates.values().stream()
                 .filter(candidate -> !candidate.isLearned())
                 .map(candidate -> candidate.status)
-                .reduce(nobody, (a, b) -> a.compareTo(b) >= 0 ? a : b);
+                .reduce(nobody, TrackerStatus::better);
     }
 
     /** Waits until a tracker is found or lost, or the given time has elapsed. */

@@ -18,6 +18,10 @@ enum TrackerStatus {
     /** The tracker accepts connections or has announced itself. */
     THERE;
 
+    TrackerStatus better(TrackerStatus other) {
+        return compareTo(other) >= 0 ? this : other;
+    }
+
     Duration timeout(WaitLimit limit) {
         return switch (this) {
             case DENIED -> Duration.ZERO;

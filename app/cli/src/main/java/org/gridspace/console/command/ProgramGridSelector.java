@@ -137,13 +137,11 @@ final class ProgramGridSelector implements AutoCloseable {
         List<String> names = lookup.members(MemberQuery.STANDALONE_SPACES).stream()
                 .map(space -> space.info().name())
                 .toList();
-        if (names.isEmpty() && !lookup.members(MemberQuery.SPACES.sample(1)).isEmpty()) {
+        if (names.isEmpty()) {
             return lookup.awaitSpace(null).address().name();
         } else if (names.size() != 1) {
             throw UsageErrors.of("in a grid with credentials, a program must use a space served by a host; "
-                    + (names.isEmpty()
-                            ? "no space is registered yet"
-                            : "select one of " + String.join(", ", names) + " with --space"));
+                    + "select one of " + String.join(", ", names) + " with --space");
         }
         return names.get(0);
     }
