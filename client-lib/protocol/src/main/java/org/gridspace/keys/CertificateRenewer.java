@@ -1,5 +1,6 @@
 package org.gridspace.keys;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * certificate has expired. The key pair stays the same. Thread-safe.
  */
 public final class CertificateRenewer {
+    /** What an operator can do about an {@linkplain #overdue overdue} renewal. */
+    public static final String REMEDY = "make the first machine's tracker reachable, or correct this machine's clock";
+
     private static final Logger LOG = System.getLogger(CertificateRenewer.class.getName());
     private static final Duration PAUSE = Duration.ofMinutes(1);
     private static final Duration PAUSE_WHEN_EXPIRED = Duration.ofSeconds(2);
@@ -36,6 +40,17 @@ public final class CertificateRenewer {
     /** Returns the time from which the current certificate should be renewed. */
     public Instant dueTime() {
         return afterThirdsOfValidity(1);
+    }
+
+    /** Says when the certificate expires, if two thirds of its validity period have passed without a renewal. */
+    public Optional<String> overdue() {
+        keys.refresh();
+        Instant now = keys.now();
+        Instant end = afterThirdsOfValidity(3);
+        return now.isAfter(afterThirdsOfValidity(2))
+                ? Optional.of("the certificate of " + keys.member().name() + " has not been renewed, and "
+                        + (now.isAfter(end) ? "expired" : "expires") + " at " + end)
+                : Optional.empty();
     }
 
     private Instant afterThirdsOfValidity(int thirds) {
@@ -91,7 +106,7 @@ public final class CertificateRenewer {
                 LOG.log(
                         Level.WARNING,
                         "cannot renew the certificate of " + keys.member().name() + ", which is valid until "
-                                + afterThirdsOfValidity(3) + ": " + e.getMessage());
+                                + afterThirdsOfValidity(3) + ": " + e.getMessage() + "; " + REMEDY);
             }
         }
         lastAttempt = keys.now();
@@ -110,18 +125,32 @@ public final class CertificateRenewer {
         for (HostPort tracker : Stream.concat(keys.folder().tracker().stream(), Stream.ofNullable(other))
                 .distinct()
                 .toList()) {
-            try (var socket = new MemberSocket()) {
-                socket.connect(new InetSocketAddress(tracker.host(), tracker.port()), MemberSocket.CONNECT_MILLIS);
-                var authRequest = new AuthRequest(
-                        AuthRequest.Purpose.RENEW, keys.revoked().number(), hostName);
-                adopt(socket.knock(keys, authRequest, true, MemberSocket.HANDSHAKE_MILLIS)
-                        .text());
+            try {
+                request(tracker, hostName);
                 return;
             } catch (IOException e) {
                 problem = e;
             }
         }
         throw problem;
+    }
+
+    /**
+     * Renews the certificate at another tracker than the stored one, and stores that address instead.
+     *
+     * @throws IOException if the tracker does not answer or lacks the certificate authority; the address then stays
+     */
+    public synchronized void moveTo(HostPort tracker) throws IOException {
+        request(tracker, "");
+        keys.folder().tracker(tracker);
+    }
+
+    private void request(HostPort tracker, String hostName) throws IOException {
+        try (var socket = new MemberSocket()) {
+            socket.connect(new InetSocketAddress(tracker.host(), tracker.port()), MemberSocket.CONNECT_MILLIS);
+            var request = new AuthRequest(AuthRequest.Purpose.RENEW, keys.revoked().number(), hostName);
+            adopt(socket.knock(keys, request, true, MemberSocket.HANDSHAKE_MILLIS).text());
+        }
     }
 
     /** Stores a new certificate, which all processes of this member present from now on. */

@@ -1,5 +1,6 @@
 package org.gridspace.tracker.authority;
 
+import org.gridspace.discovery.GridNetwork;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -107,7 +108,15 @@ public final class CertificateAuthority implements CertificateService {
     /** Records the address at which the CA's tracker has started. New members are directed to this address. */
     public void setTracker(TrackerAddress tracker) throws IOException {
         renewOwnCertificateIfDue();
-        own().folder().tracker(new HostPort(tracker.host(), tracker.port()));
+        var now = new HostPort(tracker.host(), tracker.port());
+        HostPort before = folder.tracker().orElse(now);
+        folder.tracker(now);
+        if (!before.equals(now) && !before.host().equals(GridNetwork.LOOPBACK)) {
+            String remedy = now.host().equals(GridNetwork.LOOPBACK)
+                    ? "it listens on loopback only; restart it with --host ADDRESS"
+                    : "it has moved; add `tracker = " + now + "` to the settings of the other nodes";
+            LOG.log(Level.WARNING, "members expect the tracker at " + before + ", but " + remedy);
+        }
     }
 
     /**

@@ -1,5 +1,7 @@
 package org.gridspace.viewer;
 
+import org.gridspace.viewer.model.GridProblems;
+import org.gridspace.viewer.model.GridOverview;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -150,6 +152,13 @@ public final class GridSpaceDirectory implements SpaceDirectory {
                 .filter(info -> info.kind().equals(MemberInfo.WORKER))
                 .map(GridWorker::of)
                 .toList();
+    }
+
+    @Override
+    public List<GridOverview.Problem> problems() {
+        return GridProblems.ofConsole(
+                discovery.lostTrackers().stream().map(String::valueOf).toList(),
+                discovery.identity().credentials());
     }
 
     @Override

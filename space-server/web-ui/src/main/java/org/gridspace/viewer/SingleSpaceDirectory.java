@@ -1,5 +1,6 @@
 package org.gridspace.viewer;
 
+import org.gridspace.viewer.model.GridOverview;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,11 @@ public final class SingleSpaceDirectory implements SpaceDirectory {
     @Override
     public List<GridWorker> workers() {
         return grid.workers();
+    }
+
+    @Override
+    public List<GridOverview.Problem> problems() {
+        return grid.problems();
     }
 
     @Override

@@ -48,7 +48,8 @@ final class NodeOptions {
             paramLabel = "HOST:PORT",
             split = ",",
             description = "Address of a tracker to join in addition to the one stored with this"
-                    + " machine's credentials; may be repeated. Default: none.")
+                    + " machine's credentials; may be repeated. It replaces the stored one if that is lost and this"
+                    + " one has the certificate authority. Default: none.")
     private List<String> trackers = new ArrayList<>();
 
     @Option(

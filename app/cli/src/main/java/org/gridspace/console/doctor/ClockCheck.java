@@ -1,7 +1,9 @@
 package org.gridspace.console.doctor;
 
+import org.gridspace.keys.CertificateRenewer;
+import org.gridspace.keys.MemberCredentials;
+import java.time.temporal.ChronoUnit;
 import java.rmi.RemoteException;
-import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -31,17 +33,12 @@ final class ClockCheck {
         return seconds < PROBLEM_SECONDS ? Finding.warning(NAME, found, REMEDY) : Finding.problem(NAME, found, REMEDY);
     }
 
-    /** Returns a problem if the member's certificate is not valid at the given time. */
-    static Optional<Finding> against(X509Certificate certificate, Instant now) {
-        Instant from = certificate.getNotBefore().toInstant();
-        Instant until = certificate.getNotAfter().toInstant();
-        return now.isBefore(from) || now.isAfter(until)
-                ? Optional.of(Finding.problem(
-                        NAME,
-                        "the clock shows " + now + ", but this machine's certificate is valid from " + from + " until "
-                                + until,
-                        REMEDY + "; if the clock is right, make the first machine's tracker reachable, so that it"
-                                + " renews the certificate"))
-                : Optional.empty();
+    /** Returns a problem if the member's certificate is not valid yet, or if its renewal is overdue. */
+    static Optional<Finding> against(MemberCredentials keys) {
+        Instant from = keys.certificate().getNotBefore().toInstant();
+        String clock = "the clock shows " + keys.now().truncatedTo(ChronoUnit.SECONDS);
+        return keys.now().isBefore(from)
+                ? Optional.of(Finding.problem(NAME, clock + ", but the certificate is valid from " + from, REMEDY))
+                : keys.renewal().overdue().map(what -> Finding.problem(NAME, what + "; " + clock, CertificateRenewer.REMEDY));
     }
 }

@@ -30,7 +30,6 @@ import org.gridspace.discovery.RemoteCheck;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.TrackerListing;
 import org.gridspace.discovery.WaitLimit;
-import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.ServicePort;
 import org.gridspace.vocabulary.HostPort;
 
@@ -38,6 +37,10 @@ import org.gridspace.vocabulary.HostPort;
 public final class GridChecks {
     private static final String GRID = "grid";
     private static final String JOIN = "to join a grid, run `gridspace join HOST TOKEN`";
+    private static final String PORTS = "fix any problem with the ports below";
+    private static final String ABSENT = PORTS + "; if the first machine has a new address, add it to the setting 'tracker'";
+    private static final String STALLED = PORTS + "; if they are open, large packets probably get lost: lower the MTU"
+            + " if `ping -M do -s 1472 HOST` gets no reply. Otherwise the tracker is overloaded or frozen: raise --timeout";
     private static final Duration SHORT_WAIT = Duration.ofSeconds(2);
     private static final int MAX_MACHINES_TO_ASK = 3;
 
@@ -63,10 +66,6 @@ public final class GridChecks {
 
     /** Runs all checks for a network that has gossip enabled. */
     public void run(GridNetwork network) throws InterruptedException {
-        MemberCredentials keys = network.identity().credentials();
-        if (keys != null) {
-            ClockCheck.against(keys.certificate(), keys.now()).ifPresent(report);
-        }
         List<TrackerListing> listings;
         List<MemberInfo> members;
         try (GridDiscovery discovery = GridDiscovery.open(network)) {
@@ -80,8 +79,10 @@ public final class GridChecks {
                     .distinct()
                     .sorted(Comparator.comparing(member -> !member.kind().equals(MemberInfo.TRACKER)))
                     .toList();
-            checkTrackers(network, listings, members.size());
+            checkTrackers(network, listings, members.size(), discovery.isAnythingThere());
         }
+        // The search has renewed the certificate, if that was due and possible.
+        Optional.ofNullable(network.identity().credentials()).flatMap(ClockCheck::against).ifPresent(report);
         List<MemberPort> ports = members.stream()
                 .flatMap(member -> MemberPort.of(member).stream())
                 .filter(port -> network.mayCall(port.place().host()))
@@ -111,11 +112,10 @@ public final class GridChecks {
         return new MemberPort(new HostPort(address.host(), address.port()), purpose, true, false);
     }
 
-    private void checkTrackers(GridNetwork network, List<TrackerListing> listings, int members) {
+    private void checkTrackers(GridNetwork network, List<TrackerListing> listings, int members, boolean isPortOpen) {
         Optional<String> refusal = network.gossip().refusal();
         refusal.ifPresent(why -> report.accept(Finding.problem(
                 GRID, why, "check the clocks, and this machine's state in `gridspace keys list`; " + JOIN)));
-        String ports = "fix any problem with the ports below; otherwise restart the tracker, or raise --timeout";
         for (TrackerListing listing : listings) {
             String tracker = "the tracker at " + listing.tracker();
             report.accept(
@@ -124,12 +124,12 @@ public final class GridChecks {
                                     GRID,
                                     tracker + " lists " + listing.members().size() + " members")
                             : Finding.problem(
-                                    GRID, tracker + " does not answer lookups at " + listing.lookup(), ports));
+                                    GRID, tracker + " does not answer lookups at " + listing.lookup(), STALLED));
         }
         if (!listings.isEmpty() || refusal.isPresent()) {
             return;
         } else if (!network.trackers().isEmpty()) {
-            report.accept(Finding.problem(GRID, "no tracker answers at " + network.trackers(), ports));
+            report.accept(Finding.problem(GRID, "no tracker answers at " + network.trackers(), isPortOpen ? STALLED : ABSENT));
         } else if (members > 0) {
             report.accept(Finding.ok(GRID, "no tracker is configured; " + members + " members are known by gossip"));
         } else if (!network.gossip().peers().isEmpty()) {

@@ -1,5 +1,7 @@
 package org.gridspace.console.node;
 
+import org.gridspace.keys.CertificateRenewer;
+import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -52,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeServices implements AutoCloseable {
     private static final Logger LOG = System.getLogger(NodeServices.class.getName());
     private static final long DEFAULT_RELAY_RATE = 10 << 20;
+    private static final long MOVE_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** The other nodes whose relays are tried. */
     private static final MemberQuery RELAYS =
@@ -79,6 +82,7 @@ final class NodeServices implements AutoCloseable {
     private volatile List<TrackerAddress> trackers = List.of();
     private List<String> groups;
     private List<Object> lastPublished = List.of();
+    private long nextMoveNanos = System.nanoTime();
     private boolean isPaused; // guarded by this
 
     /** Starts the node's worker; see {@link WorkerNode#start(WorkerConfig, boolean)}. */
@@ -109,6 +113,15 @@ final class NodeServices implements AutoCloseable {
         network = network(plan);
         groups = network.groups();
         updateDiscovery(plan);
+        addressProblem().ifPresent(problem -> LOG.log(Level.WARNING, problem));
+    }
+
+    private Optional<String> addressProblem() {
+        return awaitedAddress.isEmpty()
+                ? Optional.empty()
+                : Optional.of("members expect the tracker at " + awaitedAddress + ", but this machine does not have that"
+                        + " address now, and listens on loopback only; to move the tracker, set 'host' to this"
+                        + " machine's address, and add that address to the setting 'tracker' of the other nodes");
     }
 
     /** Returns the address to bind to, or empty while it is unknown because the network is down. */
@@ -184,11 +197,36 @@ final class NodeServices implements AutoCloseable {
         GridNetwork next = network(plan);
         trackers = next.trackers();
         groups = next.groups();
+        nextMoveNanos = System.nanoTime();
         network.gossip().aim(trackers, Set.copyOf(trackers.isEmpty() ? groups : plan.groups()), plan.peers());
+    }
+
+    /** Replaces the stored tracker while it is lost, if a tracker of the settings has the certificate authority. */
+    private void followAuthority(NodeConfig plan) throws IOException {
+        if (keys == null
+                || authority != null
+                || System.nanoTime() - nextMoveNanos < 0
+                || network.gossip().lostTrackers().noneMatch(TrackerAddress.ofKeys(identity)::contains)) {
+            return;
+        }
+        for (TrackerAddress other : plan.trackers()) {
+            if (network.gossip().trackers().contains(other)) {
+                nextMoveNanos = System.nanoTime() + MOVE_RETRY_NANOS;
+                try {
+                    keys.renewal().moveTo(new HostPort(other.host(), other.port()));
+                    LOG.log(Level.INFO, "The first machine is now at " + other + "; stored that with the credentials");
+                    updateDiscovery(plan);
+                    return;
+                } catch (IOException e) {
+                    LOG.log(Level.DEBUG, "The tracker at " + other + " does not replace the stored one", e);
+                }
+            }
+        }
     }
 
     /** Starts and stops services to match the configuration and the overrides. */
     void reconcile(NodeConfig plan, NodeOverrides overrides) throws IOException {
+        followAuthority(plan);
         int port = trackerPort(plan);
         tracker.reconcile(port == 0 ? null : List.of(port, groups), () -> startTracker(port));
         reconcileSpace(plan.hosting());
@@ -424,12 +462,9 @@ final class NodeServices implements AutoCloseable {
         if (!LocalAddressFinder.isLocal(host)) {
             status.add("problems", "this machine no longer has the address " + host);
         }
-        if (!awaitedAddress.isEmpty()) {
-            status.add(
-                    "problems",
-                    "members expect the tracker at " + awaitedAddress
-                            + ", but this machine does not have that address now; to move"
-                            + " the tracker, change the setting 'host'");
+        addressProblem().ifPresent(problem -> status.add("problems", problem));
+        if (keys != null) {
+            keys.renewal().overdue().ifPresent(what -> status.add("problems", what + "; " + CertificateRenewer.REMEDY));
         }
         serviceProblems().forEach(problem -> status.add("problems", problem));
     }

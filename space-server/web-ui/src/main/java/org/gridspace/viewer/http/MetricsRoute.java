@@ -1,5 +1,7 @@
 package org.gridspace.viewer.http;
 
+import org.gridspace.viewer.metrics.Metric;
+import org.gridspace.keys.MemberCredentials;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.net.InetSocketAddress;
@@ -36,6 +38,13 @@ record MetricsRoute(ScrapeAuthenticator authenticator, Source source) {
         return () -> {
             var scrape = new Scrape();
             source.report(scrape, who);
+            MemberCredentials keys = authenticator.keys();
+            if (keys != null) {
+                keys.refresh();
+                scrape.set(
+                        Metric.CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS,
+                        keys.certificate().getNotAfter().toInstant().getEpochSecond());
+            }
             return CompletableFuture.completedFuture(new Text(scrape.text()));
         };
     }

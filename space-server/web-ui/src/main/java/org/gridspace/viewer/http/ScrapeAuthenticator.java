@@ -44,6 +44,12 @@ final class ScrapeAuthenticator {
         this.requiresTls = requiresTls;
     }
 
+    /** Returns the credentials of this process, or null in a grid without credentials. */
+    @Nullable
+    MemberCredentials keys() {
+        return keys;
+    }
+
     /**
      * Returns the login whose rights apply to a request, or null if the request may see all that this process sees.
      *

@@ -176,7 +176,7 @@ public final class GridMonitor implements AutoCloseable {
                         .filter(each -> each.getKey().awayMillis() == 0)
                         .map(each -> each.getKey().space().advise(each.getValue())),
                 deadline);
-        List<GridOverview.Problem> problems = new ArrayList<>();
+        List<GridOverview.Problem> problems = new ArrayList<>(directory.problems());
         List<GridOverview.Space> places = new ArrayList<>();
         List<JobSummary> jobs = new ArrayList<>();
         explained.forEach((state, plain) -> {

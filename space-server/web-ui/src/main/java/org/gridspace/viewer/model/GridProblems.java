@@ -1,5 +1,9 @@
 package org.gridspace.viewer.model;
 
+import org.jspecify.annotations.Nullable;
+import org.gridspace.keys.MemberCredentials;
+import org.gridspace.keys.CertificateRenewer;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.job.JobNeeds;
@@ -8,13 +12,10 @@ import org.gridspace.viewer.diagnosis.WaitDiagnosis;
 import org.gridspace.viewer.model.GridOverview.Problem;
 
 /** Builds the problems of a grid that concern no particular space. */
-final class GridProblems {
-    static final Problem NO_TRACKER = new Problem(
-            WaitDiagnosis.WARN,
+public final class GridProblems {
+    static final Problem NO_TRACKER = warning(
             "No tracker is responding.",
-            "The lists of spaces and workers may be out of date, and new programs cannot find the grid.",
-            "",
-            "");
+            "The lists of spaces and workers may be out of date, and new programs cannot find the grid.");
 
     /** The time for which a worker that has fallen silent counts as a problem. */
     private static final long SILENT_MILLIS = 600_000;
@@ -23,6 +24,25 @@ final class GridProblems {
     private static final String PAGE = "workers";
 
     private GridProblems() {}
+
+    /** Returns the problems of the trackers that do not answer the console, and of the console's certificate. */
+    public static List<Problem> ofConsole(List<String> lostTrackers, @Nullable MemberCredentials keys) {
+        Stream<Problem> trackers = lostTrackers.stream()
+                .limit(MAX_OF_A_KIND)
+                .map(tracker -> warning(
+                        "The tracker at " + tracker + " is not responding.",
+                        "Running jobs continue. Run `gridspace doctor`, or restart the console if the tracker has moved."));
+        Stream<Problem> certificate = Stream.ofNullable(keys)
+                .flatMap(its -> its.renewal().overdue().stream())
+                .map(what -> warning(
+                        "On the console's machine, " + what + ".",
+                        "Members refuse an expired certificate, so " + CertificateRenewer.REMEDY + "."));
+        return Stream.concat(trackers, certificate).toList();
+    }
+
+    private static Problem warning(String says, String more) {
+        return new Problem(WaitDiagnosis.WARN, says, more, "", "");
+    }
 
     /** @param hasOpenJobs whether any job is open; a grid without jobs and workers has simply been shut down */
     static List<Problem> ofWorkers(List<WorkerSummary> workers, boolean hasOpenJobs) {

@@ -12,7 +12,12 @@ public interface MemberDirectory extends AutoCloseable {
     /** Returns the workers of the grid. */
     List<GridWorker> workers();
 
-    /** Returns false if no tracker answered the last call of {@link #workers}, which then returned an earlier list. */
+    /** Returns the problems of the trackers and of the console's credentials. Does not block. */
+    default List<GridOverview.Problem> problems() {
+        return List.of();
+    }
+
+    /** Returns false if nobody answered the last call of {@link #workers}, which then returned an earlier list. */
     default boolean isCurrent() {
         return true;
     }
