@@ -82,7 +82,7 @@ final class MulticastSearch implements AutoCloseable {
         NetworkInterface nic = NetworkInterface.getByInetAddress(InetAddress.getByName(network.advertisedHost()));
         if (nic == null) {
             throw new IOException(
-                    "no network interface of this machine has the address chosen for multicast discovery");
+                    "no network interface has the address " + network.advertisedHost() + " for multicast; specify --tracker");
         }
         announcements = new GroupSocket(Constants.discoveryPort);
         requests = new GroupSocket();

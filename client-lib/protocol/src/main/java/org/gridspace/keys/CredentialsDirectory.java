@@ -38,6 +38,7 @@ public record CredentialsDirectory(Path path) {
     public static final String CA_DIRECTORY = "authority";
 
     private static final String TRACKER = "tracker";
+    private static final String RESTORE = "; restore the file from a copy or, except on the first machine, move the directory elsewhere and join again";
 
     /** Parses the content of a file. */
     @FunctionalInterface
@@ -66,9 +67,9 @@ public record CredentialsDirectory(Path path) {
         try {
             return reader.read(new String(Files.readAllBytes(file), UTF_8));
         } catch (NoSuchFileException e) {
-            throw new FileSystemException(file.toString(), null, "the file is missing");
+            throw new FileSystemException(file.toString(), null, "the file is missing" + RESTORE);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new FileSystemException(file.toString(), null, String.valueOf(e.getMessage()));
+            throw new FileSystemException(file.toString(), null, e.getMessage() + RESTORE);
         }
     }
 
@@ -81,7 +82,7 @@ public record CredentialsDirectory(Path path) {
     public void write(String name, byte[] bytes) throws IOException {
         if (PrivateFiles.isSharedByAnotherUser(path)) {
             throw new FileSystemException(
-                    path.toString(), null, "only the user that runs the node can change these credentials");
+                    path.toString(), null, "only the user that runs the node can change these credentials; run the command as that user, or as root");
         }
         Files.createDirectories(path, Os.mode(path, "rwx------"));
         requirePrivate();

@@ -101,7 +101,7 @@ public final class CertificateAuthority implements CertificateService {
             return new CertificateAuthority(
                     JoinProtocol.store(folder, authority, Pem.of(certificate) + ownerSecret(key, first), clock));
         } catch (GeneralSecurityException e) {
-            throw new IOException("this Java runtime cannot generate the credentials: " + e.getMessage(), e);
+            throw new IOException("this Java runtime cannot generate the credentials: " + e.getMessage() + "; use a standard JDK", e);
         }
     }
 
@@ -181,7 +181,7 @@ public final class CertificateAuthority implements CertificateService {
     public boolean revoke(String name, boolean mayBeUnknown) throws IOException {
         return change(() -> {
             if (name.equals(own.member().name())) {
-                throw new NotAdmitted(name + " holds the certificate authority of the grid and cannot be revoked");
+                throw new NotAdmitted(name + " holds the certificate authority of the grid and cannot be revoked; if its keys were stolen, create a new grid with `gridspace keys init`");
             }
             String owner = listing(name).map(known -> known.member().owner()).orElse(null);
             if (own.revoked().names().contains(name)) {
@@ -313,8 +313,12 @@ public final class CertificateAuthority implements CertificateService {
                 renewOwnCertificate("");
             }
         } catch (IOException e) {
-            LOG.log(Level.ERROR, "cannot renew the certificate of this machine: " + e.getMessage());
+            LOG.log(Level.ERROR, "cannot renew the certificate of this machine: " + e.getMessage() + checkDisk());
         }
+    }
+
+    private String checkDisk() {
+        return "; check the permissions and the free space of " + folder.path();
     }
 
     @Override
@@ -336,7 +340,7 @@ public final class CertificateAuthority implements CertificateService {
                 return all;
             });
         } catch (IOException e) {
-            LOG.log(Level.ERROR, "cannot store the revocation list: " + e.getMessage());
+            LOG.log(Level.ERROR, "cannot store the revocation list: " + e.getMessage() + checkDisk());
         }
     }
 

@@ -175,7 +175,7 @@ final class NodeOptions {
         var hosting = new NodeConfig.SpaceSettings(name, PortValidator.check("--port", port), keeping.storage());
         StorageConfig kept = hosting.storage();
         if (kept != null && Files.isRegularFile(kept.directory())) {
-            throw UsageErrors.of("--data " + kept.directory() + " is a file, not a directory");
+            throw UsageErrors.of("--data " + kept.directory() + " is a file; specify a directory");
         }
         return NONE.equals(name) ? null : hosting;
     }

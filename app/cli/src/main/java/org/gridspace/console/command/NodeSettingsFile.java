@@ -105,7 +105,7 @@ record NodeSettingsFile(Path file, boolean isNamed, Map<String, List<String>> gi
         if (!isNamed && !Files.exists(file)) {
             return "";
         } else if (Files.isDirectory(file)) {
-            throw UsageErrors.of(file + " is a directory, not a settings file");
+            throw UsageErrors.of(file + " is a directory, not a settings file; specify the file, such as node.conf");
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
