@@ -32,7 +32,10 @@ final class DataDirectory implements AutoCloseable {
                 return new DataDirectory(directory, claim);
             }
         } catch (IOException e) {
-            throw new IOException("Cannot write to the data directory " + directory + ": " + e + "; correct its permissions, or choose another --data", e);
+            throw new IOException(
+                    "Cannot write to the data directory " + directory + ": " + e
+                            + "; correct its permissions, or choose another --data",
+                    e);
         }
         throw new IOException("The data directory " + directory + " is in use by another tracker"
                 + "; stop that tracker, or choose another --data");

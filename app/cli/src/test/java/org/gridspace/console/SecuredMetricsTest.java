@@ -115,6 +115,20 @@ class SecuredMetricsTest {
     }
 
     @Test
+    void scrape_ofAnyProcess_hasTheExpiryOfItsCertificate() throws Exception {
+        double expiry = Objects.requireNonNull(grid.admin().credentials())
+                .certificate()
+                .getNotAfter()
+                .toInstant()
+                .getEpochSecond();
+
+        for (URI server : servers) {
+            assertThat(get(PLAIN, server, "/metrics", BEARER))
+                    .contains("gridspace_certificate_expiry_timestamp_seconds " + expiry);
+        }
+    }
+
+    @Test
     void token_always_allowsOnlyTheMetrics() throws Exception {
         assertThat(get(PLAIN, servers.get(1), "/metrics", BEARER)).startsWith("HTTP/1.1 200");
         assertThat(get(PLAIN, console, "/api/spaces", BEARER)).startsWith(FORBIDDEN);

@@ -547,7 +547,7 @@ public final class Gossip {
     /** Merges the sightings that another process has sent. {@code replier} is its address, or null if it has called. */
     private void told(GossipMessage message, @Nullable HostPort replier) {
         MembershipTable.News news = known.merge(message, now());
-        boolean wasInformed = replacesTrackers() && informant != null;
+        boolean isFirst = !replacesTrackers() || informant == null && replier != null && !message.isFromLender();
         if (!message.isFromLender()) { // a lender must not choose addresses to which this process connects
             List<FoundMember> members =
                     message.sightings().stream().map(MemberSighting::member).toList();
@@ -557,7 +557,7 @@ public final class Gossip {
         }
         lastExchangeMillis = now();
         ActiveState now = active;
-        if (now != null && (news != MembershipTable.News.NONE || !wasInformed || !isAlone)) {
+        if (now != null && (news != MembershipTable.News.NONE || isFirst || !isAlone)) {
             if (news == MembershipTable.News.DEMAND) {
                 now.rounds.spread(GossipPlan.RELAYED);
             }

@@ -278,7 +278,7 @@ public final class GridDiscovery implements AutoCloseable {
         return List.copyOf(search.answering().keySet());
     }
 
-    /** Returns the trackers that were specified or have answered before, and that do not answer now. Does not block. */
+    /** Returns the trackers that should answer but do not. Does not block. */
     public List<TrackerAddress> lostTrackers() {
         return search.lost();
     }

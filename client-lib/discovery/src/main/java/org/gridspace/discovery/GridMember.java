@@ -161,7 +161,8 @@ public final class GridMember implements AutoCloseable {
 
     private static void requireSerializable(Object proxy) {
         if (!(proxy instanceof Serializable)) {
-            throw new IllegalArgumentException(proxy.getClass().getName() + " is not serializable; a registered proxy must implement Serializable");
+            throw new IllegalArgumentException(proxy.getClass().getName()
+                    + " is not serializable; a registered proxy must implement Serializable");
         }
     }
 

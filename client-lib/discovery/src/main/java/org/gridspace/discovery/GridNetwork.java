@@ -151,8 +151,8 @@ public record GridNetwork(
             return host;
         }
         return DefaultAddress.find()
-                .orElseThrow(() -> new IllegalStateException(
-                        "This machine has only loopback addresses; connect it to a network"));
+                .orElseThrow(() ->
+                        new IllegalStateException("This machine has only loopback addresses; connect it to a network"));
     }
 
     /** Returns whether this process may contact a host that another member has named. May block to resolve the name. */
@@ -171,7 +171,8 @@ public record GridNetwork(
         if (!insecureNetwork) {
             requireKeysBeyondLoopback(host, identity);
         } else if (identity.isMember()) {
-            throw new IllegalArgumentException("an insecure network cannot use the credentials of " + identity + "; omit either the credentials or --insecure-network");
+            throw new IllegalArgumentException("an insecure network cannot use the credentials of " + identity
+                    + "; omit either the credentials or --insecure-network");
         }
         if (insecureNetwork || !resolve(host).isLoopbackAddress()) {
             requireOwn(host);
@@ -209,10 +210,12 @@ public record GridNetwork(
         InetAddress address = resolve(host);
         try {
             if (!address.isAnyLocalAddress() && NetworkInterface.getByInetAddress(address) == null) {
-                throw new IllegalArgumentException(host + " is not an address of this machine; use one that `ip address` lists, or 0.0.0.0 for all");
+                throw new IllegalArgumentException(host
+                        + " is not an address of this machine; use one that `ip address` lists, or 0.0.0.0 for all");
             }
         } catch (SocketException e) {
-            throw new IllegalArgumentException("Cannot check whether " + host + " is an address of this machine; check its network interfaces", e);
+            throw new IllegalArgumentException(
+                    "Cannot check whether " + host + " is an address of this machine; check its network interfaces", e);
         }
     }
 

@@ -44,7 +44,8 @@ public final class GridSearch implements AutoCloseable {
         boolean found = false;
         try {
             long start = System.nanoTime();
-            found = discovery.awaitTracker(limit) || discovery.awaitTracker(leftForPeers(network.gossip(), limit, start));
+            found = discovery.awaitTracker(limit)
+                    || discovery.awaitTracker(leftForPeers(network.gossip(), limit, start));
             IOException refusal = found ? null : discovery.refusal().orElse(null);
             if (refusal != null) {
                 String reason = String.valueOf(refusal.getMessage());

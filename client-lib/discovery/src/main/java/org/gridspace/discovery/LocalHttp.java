@@ -169,8 +169,9 @@ public final class LocalHttp implements AutoCloseable {
 
     /** Returns the exception to throw when the given port cannot be bound. */
     public static BindException taken(String host, int port, @Nullable Throwable cause) {
-        BindException exception = new BindException("cannot listen on " + new TrackerAddress(host, port)
-                + ": the port is in use, or the address does not belong to this machine; choose another port or address");
+        BindException exception = new BindException(
+                "cannot listen on " + new TrackerAddress(host, port)
+                        + ": the port is in use, or the address does not belong to this machine; choose another port or address");
         exception.initCause(cause);
         return exception;
     }

@@ -81,8 +81,8 @@ final class MulticastSearch implements AutoCloseable {
         InetAddress own = InetAddress.getByName(network.host());
         NetworkInterface nic = NetworkInterface.getByInetAddress(InetAddress.getByName(network.advertisedHost()));
         if (nic == null) {
-            throw new IOException(
-                    "no network interface has the address " + network.advertisedHost() + " for multicast; specify --tracker");
+            throw new IOException("no network interface has the address " + network.advertisedHost()
+                    + " for multicast; specify --tracker");
         }
         announcements = new GroupSocket(Constants.discoveryPort);
         requests = new GroupSocket();

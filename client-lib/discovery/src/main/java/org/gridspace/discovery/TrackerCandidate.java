@@ -22,6 +22,9 @@ final class TrackerCandidate {
     /** Whether the tracker is known to belong to this grid, because it is registered here or was used before. */
     boolean isVouchedFor;
 
+    /** Whether a running member has named this address, and not only the cache or a tracker's list. */
+    boolean isUsedByMember;
+
     long lastReportedNanos;
     UnicastDiscovery.@Nullable DiscoveredTracker answer;
     TrackerStatus status = TrackerStatus.NONE_YET;
@@ -37,7 +40,7 @@ final class TrackerCandidate {
     boolean isBeingChecked;
     boolean hasAnswered;
 
-    /** Whether the last check has failed, although the tracker was specified or has answered before. */
+    /** Whether the last check has failed, although the tracker {@linkplain #isExpected is expected}. */
     boolean isLost;
 
     private long silentSinceNanos;
@@ -76,6 +79,11 @@ final class TrackerCandidate {
     /** Returns whether this address is used only because another member has reported it. */
     boolean isLearned() {
         return isReportedByMember && !given;
+    }
+
+    /** Returns whether the tracker should answer. Another member's address for it counts only while no tracker does. */
+    boolean isExpected(boolean isAlone) {
+        return given || hasAnswered || isAlone && isUsedByMember;
     }
 
     /** Returns whether the same tracker answers here as in the given response. */

@@ -160,7 +160,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
                 .toList();
     }
 
-    /** Returns the trackers that were specified or have answered, and whose last check has failed. */
+    /** Returns the trackers that should answer, but whose last check has failed. */
     synchronized List<TrackerAddress> lost() {
         return candidates.values().stream()
                 .filter(candidate -> candidate.isLost)
@@ -196,6 +196,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
             }
             if (known != null && known.isReportedByMember) {
                 known.isVouchedFor |= isVouchedFor;
+                known.isUsedByMember |= !isVouchedFor;
                 known.lastReportedNanos = System.nanoTime();
             }
         }
@@ -410,7 +411,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
             adopt(candidate, result, isForeign);
             if (candidate.answer == null
                     && !candidate.given
-                    && !(candidate.isLost && found.isEmpty())
+                    && !(candidate.hasAnswered && found.isEmpty())
                     && System.nanoTime() - candidate.lastReportedNanos > HEARD_NANOS) {
                 candidates.remove(candidate.address);
                 candidate.releaseProbe();
@@ -435,7 +436,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         UnicastDiscovery.DiscoveredTracker answer = isForeign ? null : result.answer();
         candidate.answer = answer;
         candidate.hasAnswered |= answer != null;
-        candidate.isLost = answer == null && !isForeign && (candidate.given || candidate.hasAnswered);
+        candidate.isLost = answer == null && !isForeign && candidate.isExpected(found.isEmpty());
         candidate.refusal = result.refusal();
         if (answer != null && candidate.given) {
             ownGroups.addAll(List.of(answer.groups()));

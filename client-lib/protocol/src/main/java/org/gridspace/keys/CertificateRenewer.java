@@ -1,6 +1,5 @@
 package org.gridspace.keys;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -9,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.gridspace.common.DaemonThreads;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * certificate has expired. The key pair stays the same. Thread-safe.
  */
 public final class CertificateRenewer {
-    /** What an operator can do about an {@linkplain #overdue overdue} renewal. */
+    /** The remedy for an {@linkplain #overdue overdue} renewal. */
     public static final String REMEDY = "make the first machine's tracker reachable, or correct this machine's clock";
 
     private static final Logger LOG = System.getLogger(CertificateRenewer.class.getName());
@@ -148,8 +148,10 @@ public final class CertificateRenewer {
     private void request(HostPort tracker, String hostName) throws IOException {
         try (var socket = new MemberSocket()) {
             socket.connect(new InetSocketAddress(tracker.host(), tracker.port()), MemberSocket.CONNECT_MILLIS);
-            var request = new AuthRequest(AuthRequest.Purpose.RENEW, keys.revoked().number(), hostName);
-            adopt(socket.knock(keys, request, true, MemberSocket.HANDSHAKE_MILLIS).text());
+            var request =
+                    new AuthRequest(AuthRequest.Purpose.RENEW, keys.revoked().number(), hostName);
+            adopt(socket.knock(keys, request, true, MemberSocket.HANDSHAKE_MILLIS)
+                    .text());
         }
     }
 

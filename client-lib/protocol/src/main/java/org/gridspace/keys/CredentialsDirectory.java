@@ -38,7 +38,8 @@ public record CredentialsDirectory(Path path) {
     public static final String CA_DIRECTORY = "authority";
 
     private static final String TRACKER = "tracker";
-    private static final String RESTORE = "; restore the file from a copy or, except on the first machine, move the directory elsewhere and join again";
+    private static final String RESTORE =
+            "; restore the file from a copy or, except on the first machine, move the directory elsewhere and join again";
 
     /** Parses the content of a file. */
     @FunctionalInterface
@@ -82,7 +83,9 @@ public record CredentialsDirectory(Path path) {
     public void write(String name, byte[] bytes) throws IOException {
         if (PrivateFiles.isSharedByAnotherUser(path)) {
             throw new FileSystemException(
-                    path.toString(), null, "only the user that runs the node can change these credentials; run the command as that user, or as root");
+                    path.toString(),
+                    null,
+                    "only the user that runs the node can change these credentials; run the command as that user, or as root");
         }
         Files.createDirectories(path, Os.mode(path, "rwx------"));
         requirePrivate();

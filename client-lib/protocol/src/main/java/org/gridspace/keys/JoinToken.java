@@ -36,7 +36,8 @@ public record JoinToken(String fingerprint, String secret) {
     public static JoinToken parse(String text) {
         Matcher parts = TEXT.matcher(text.strip().toLowerCase(Locale.ROOT));
         if (!parts.matches()) {
-            throw new IllegalArgumentException("not a complete token: copy all 55 characters from `gridspace keys issue`, starting with gs1.");
+            throw new IllegalArgumentException(
+                    "not a complete token: copy all 55 characters from `gridspace keys issue`, starting with gs1.");
         }
         return new JoinToken(parts.group(1), parts.group(2));
     }

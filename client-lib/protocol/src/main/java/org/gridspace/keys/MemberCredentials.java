@@ -356,7 +356,8 @@ public final class MemberCredentials {
             return Member.of(certificate);
         } catch (GeneralSecurityException e) {
             throw new NotAdmitted("the certificate belongs to a different grid: it is not a member"
-                    + " certificate issued by the certificate authority of " + member().grid() + "; check the address, or join that grid with `gridspace join`");
+                    + " certificate issued by the certificate authority of " + member().grid()
+                    + "; check the address, or join that grid with `gridspace join`");
         }
     }
 }

@@ -1,6 +1,5 @@
 package org.gridspace.tracker.authority;
 
-import org.gridspace.discovery.GridNetwork;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -28,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.CertificateService;
 import org.gridspace.keys.CredentialsDirectory;
@@ -101,7 +101,8 @@ public final class CertificateAuthority implements CertificateService {
             return new CertificateAuthority(
                     JoinProtocol.store(folder, authority, Pem.of(certificate) + ownerSecret(key, first), clock));
         } catch (GeneralSecurityException e) {
-            throw new IOException("this Java runtime cannot generate the credentials: " + e.getMessage() + "; use a standard JDK", e);
+            throw new IOException(
+                    "this Java runtime cannot generate the credentials: " + e.getMessage() + "; use a standard JDK", e);
         }
     }
 
@@ -181,7 +182,9 @@ public final class CertificateAuthority implements CertificateService {
     public boolean revoke(String name, boolean mayBeUnknown) throws IOException {
         return change(() -> {
             if (name.equals(own.member().name())) {
-                throw new NotAdmitted(name + " holds the certificate authority of the grid and cannot be revoked; if its keys were stolen, create a new grid with `gridspace keys init`");
+                throw new NotAdmitted(
+                        name
+                                + " holds the certificate authority of the grid and cannot be revoked; if its keys were stolen, create a new grid with `gridspace keys init`");
             }
             String owner = listing(name).map(known -> known.member().owner()).orElse(null);
             if (own.revoked().names().contains(name)) {

@@ -61,7 +61,8 @@ public final class Relay implements AutoCloseable {
      */
     public static Relay start(String host, int port, long bytesPerSecond, Identity identity) throws IOException {
         if (!identity.isMember()) {
-            throw new IllegalArgumentException("a relay requires a grid with credentials; create one with `gridspace keys init`");
+            throw new IllegalArgumentException(
+                    "a relay requires a grid with credentials; create one with `gridspace keys init`");
         }
         var relay = new Relay(MemberServerSocket.at(host, port, identity), requireRate(bytesPerSecond));
         SocketForwarder.start(() ->
@@ -153,7 +154,8 @@ public final class Relay implements AutoCloseable {
 
     private void allocatePort(Member member, Socket line, int wanted) throws IOException {
         if (allocated.values().stream().filter(member::equals).count() >= MAX_PORTS_PER_MEMBER) {
-            throw new IOException(member + " already has " + MAX_PORTS_PER_MEMBER + " relay ports, the maximum; use another relay");
+            throw new IOException(
+                    member + " already has " + MAX_PORTS_PER_MEMBER + " relay ports, the maximum; use another relay");
         }
         ServerSocket listening = listen(wanted);
         var port = new RelayPort(listening, line, forwarder);

@@ -1,7 +1,5 @@
 package org.gridspace.viewer;
 
-import org.gridspace.viewer.model.GridProblems;
-import org.gridspace.viewer.model.GridOverview;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +26,8 @@ import org.gridspace.server.host.KnownHosts;
 import org.gridspace.server.replication.peers.FollowerStatus;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.server.replication.peers.ReplicaSet;
+import org.gridspace.viewer.model.GridOverview;
+import org.gridspace.viewer.model.GridProblems;
 import org.gridspace.viewer.model.GridWorker;
 import org.gridspace.viewer.model.SpaceDirectory;
 import org.gridspace.viewer.model.SpaceOverview;

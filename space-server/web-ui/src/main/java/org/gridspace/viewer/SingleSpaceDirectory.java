@@ -1,6 +1,5 @@
 package org.gridspace.viewer;
 
-import org.gridspace.viewer.model.GridOverview;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.keys.Identity;
+import org.gridspace.viewer.model.GridOverview;
 import org.gridspace.viewer.model.GridWorker;
 import org.gridspace.viewer.model.MemberDirectory;
 import org.gridspace.viewer.model.SpaceDirectory;

@@ -1,13 +1,13 @@
 package org.gridspace.console.doctor;
 
-import org.gridspace.keys.CertificateRenewer;
-import org.gridspace.keys.MemberCredentials;
-import java.time.temporal.ChronoUnit;
 import java.rmi.RemoteException;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.gridspace.discovery.RemoteCheck;
+import org.gridspace.keys.CertificateRenewer;
+import org.gridspace.keys.MemberCredentials;
 
 /** Checks this machine's clock, on which certificates and tokens depend. Stateless. */
 final class ClockCheck {
@@ -39,6 +39,8 @@ final class ClockCheck {
         String clock = "the clock shows " + keys.now().truncatedTo(ChronoUnit.SECONDS);
         return keys.now().isBefore(from)
                 ? Optional.of(Finding.problem(NAME, clock + ", but the certificate is valid from " + from, REMEDY))
-                : keys.renewal().overdue().map(what -> Finding.problem(NAME, what + "; " + clock, CertificateRenewer.REMEDY));
+                : keys.renewal()
+                        .overdue()
+                        .map(what -> Finding.problem(NAME, what + "; " + clock, CertificateRenewer.REMEDY));
     }
 }

@@ -38,7 +38,8 @@ public final class GridChecks {
     private static final String GRID = "grid";
     private static final String JOIN = "to join a grid, run `gridspace join HOST TOKEN`";
     private static final String PORTS = "fix any problem with the ports below";
-    private static final String ABSENT = PORTS + "; if the first machine has a new address, add it to the setting 'tracker'";
+    private static final String ABSENT =
+            PORTS + "; if the first machine has a new address, add it to the setting 'tracker'";
     private static final String STALLED = PORTS + "; if they are open, large packets probably get lost: lower the MTU"
             + " if `ping -M do -s 1472 HOST` gets no reply. Otherwise the tracker is overloaded or frozen: raise --timeout";
     private static final Duration SHORT_WAIT = Duration.ofSeconds(2);
@@ -82,7 +83,9 @@ public final class GridChecks {
             checkTrackers(network, listings, members.size(), discovery.isAnythingThere());
         }
         // The search has renewed the certificate, if that was due and possible.
-        Optional.ofNullable(network.identity().credentials()).flatMap(ClockCheck::against).ifPresent(report);
+        Optional.ofNullable(network.identity().credentials())
+                .flatMap(ClockCheck::against)
+                .ifPresent(report);
         List<MemberPort> ports = members.stream()
                 .flatMap(member -> MemberPort.of(member).stream())
                 .filter(port -> network.mayCall(port.place().host()))
@@ -129,7 +132,8 @@ public final class GridChecks {
         if (!listings.isEmpty() || refusal.isPresent()) {
             return;
         } else if (!network.trackers().isEmpty()) {
-            report.accept(Finding.problem(GRID, "no tracker answers at " + network.trackers(), isPortOpen ? STALLED : ABSENT));
+            report.accept(Finding.problem(
+                    GRID, "no tracker answers at " + network.trackers(), isPortOpen ? STALLED : ABSENT));
         } else if (members > 0) {
             report.accept(Finding.ok(GRID, "no tracker is configured; " + members + " members are known by gossip"));
         } else if (!network.gossip().peers().isEmpty()) {

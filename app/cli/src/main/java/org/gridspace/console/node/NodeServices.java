@@ -1,7 +1,5 @@
 package org.gridspace.console.node;
 
-import org.gridspace.keys.CertificateRenewer;
-import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -14,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gridspace.common.MachineName;
@@ -25,6 +24,7 @@ import org.gridspace.discovery.RemoteCheck;
 import org.gridspace.discovery.RemoteCheckServer;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.CertificateRenewer;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
@@ -119,9 +119,10 @@ final class NodeServices implements AutoCloseable {
     private Optional<String> addressProblem() {
         return awaitedAddress.isEmpty()
                 ? Optional.empty()
-                : Optional.of("members expect the tracker at " + awaitedAddress + ", but this machine does not have that"
-                        + " address now, and listens on loopback only; to move the tracker, set 'host' to this"
-                        + " machine's address, and add that address to the setting 'tracker' of the other nodes");
+                : Optional.of(
+                        "members expect the tracker at " + awaitedAddress + ", but this machine does not have that"
+                                + " address now, and listens on loopback only; to move the tracker, set 'host' to this"
+                                + " machine's address, and add that address to the setting 'tracker' of the other nodes");
     }
 
     /** Returns the address to bind to, or empty while it is unknown because the network is down. */
@@ -205,6 +206,7 @@ final class NodeServices implements AutoCloseable {
     private void followAuthority(NodeConfig plan) throws IOException {
         if (keys == null
                 || authority != null
+                || plan.trackers().isEmpty()
                 || System.nanoTime() - nextMoveNanos < 0
                 || network.gossip().lostTrackers().noneMatch(TrackerAddress.ofKeys(identity)::contains)) {
             return;
@@ -226,7 +228,6 @@ final class NodeServices implements AutoCloseable {
 
     /** Starts and stops services to match the configuration and the overrides. */
     void reconcile(NodeConfig plan, NodeOverrides overrides) throws IOException {
-        followAuthority(plan);
         int port = trackerPort(plan);
         tracker.reconcile(port == 0 ? null : List.of(port, groups), () -> startTracker(port));
         reconcileSpace(plan.hosting());
@@ -246,6 +247,7 @@ final class NodeServices implements AutoCloseable {
         synchronized (this) {
             pause(isPaused);
         }
+        followAuthority(plan);
         publishChanges();
         MetricsSettings scraping = plan.metrics();
         metrics.reconcile(scraping, () -> Objects.requireNonNull(scraping).serve(network, this::report));

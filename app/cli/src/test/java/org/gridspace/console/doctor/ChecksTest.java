@@ -5,6 +5,8 @@ import static org.gridspace.console.doctor.Finding.Status.OK;
 import static org.gridspace.console.doctor.Finding.Status.PROBLEM;
 import static org.gridspace.console.doctor.Finding.Status.WARNING;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -166,6 +168,18 @@ class ChecksTest {
 
         assertThat(problems()).hasSize(1);
         assertThat(problems().get(0).message()).contains(":" + closed, "the space render", "refuses");
+    }
+
+    @Test
+    void grid_trackerAcceptsButDoesNotAnswer_suspectsLargePackets() throws Exception {
+        try (var silent = new ServerSocket(0, 10, InetAddress.getByName(HERE))) {
+            var tracker = new TrackerAddress(HERE, silent.getLocalPort());
+
+            new GridChecks(Duration.ofSeconds(3), findings::add)
+                    .run(GridNetwork.loopback(Identity.ANONYMOUS, tracker).withPeers(List.of()));
+        }
+
+        assertThat(problems().get(0).remedy()).contains("MTU").doesNotContain("restart");
     }
 
     @Test

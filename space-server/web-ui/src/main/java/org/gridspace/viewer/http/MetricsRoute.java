@@ -1,11 +1,11 @@
 package org.gridspace.viewer.http;
 
-import org.gridspace.viewer.metrics.Metric;
-import org.gridspace.keys.MemberCredentials;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
+import org.gridspace.keys.MemberCredentials;
+import org.gridspace.viewer.metrics.Metric;
 import org.gridspace.viewer.metrics.Scrape;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package org.gridspace.viewer.model;
 
-import org.jspecify.annotations.Nullable;
-import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.CertificateRenewer;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.gridspace.job.JobNeeds;
+import org.gridspace.keys.CertificateRenewer;
+import org.gridspace.keys.MemberCredentials;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
 import org.gridspace.viewer.diagnosis.WaitDiagnosis;
 import org.gridspace.viewer.model.GridOverview.Problem;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the problems of a grid that concern no particular space. */
 public final class GridProblems {
@@ -29,9 +29,10 @@ public final class GridProblems {
     public static List<Problem> ofConsole(List<String> lostTrackers, @Nullable MemberCredentials keys) {
         Stream<Problem> trackers = lostTrackers.stream()
                 .limit(MAX_OF_A_KIND)
-                .map(tracker -> warning(
-                        "The tracker at " + tracker + " is not responding.",
-                        "Running jobs continue. Run `gridspace doctor`, or restart the console if the tracker has moved."));
+                .map(
+                        tracker -> warning(
+                                "The tracker at " + tracker + " is not responding.",
+                                "Running jobs continue. Run `gridspace doctor`, or restart the console if the tracker has moved."));
         Stream<Problem> certificate = Stream.ofNullable(keys)
                 .flatMap(its -> its.renewal().overdue().stream())
                 .map(what -> warning(
