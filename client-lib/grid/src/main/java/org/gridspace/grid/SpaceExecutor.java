@@ -239,7 +239,8 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     }
 
     private <T extends @Nullable Object> ExecutorFuture<T> future(Callable<T> task) {
-        return new ExecutorFuture<>(Objects.requireNonNull(task, "task must not be null"), TaskFuture.programOf(task, creator), callbacks);
+        return new ExecutorFuture<>(
+                Objects.requireNonNull(task, "task must not be null"), TaskFuture.programOf(task, creator), callbacks);
     }
 
     @SuppressWarnings("NullAway") // the future of a Runnable returns null
@@ -249,7 +250,10 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
 
     private <T extends @Nullable Object> ExecutorFuture<T> future(Runnable task, T result) {
         return new ExecutorFuture<>(
-                Objects.requireNonNull(task, "task must not be null"), result, TaskFuture.programOf(task, creator), callbacks);
+                Objects.requireNonNull(task, "task must not be null"),
+                result,
+                TaskFuture.programOf(task, creator),
+                callbacks);
     }
 
     private GridFuture<@Nullable Object> sendBatch(Callable<@Nullable Object> batch, BatchAttempt attempt) {

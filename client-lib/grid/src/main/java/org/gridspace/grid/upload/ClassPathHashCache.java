@@ -53,12 +53,13 @@ public final class ClassPathHashCache {
      *
      * @param name identifies the entry and the way in which it is uploaded
      * @param state changes when the entry's files change
- * @param isSettled false if the files were so new that they could change without getting another time
+     * @param isSettled false if the files were so new that they could change without getting another time
      */
     record Fingerprint(String name, String state, boolean isSettled) {
         /** @param variant identifies the way in which the entry is uploaded */
         static Fingerprint of(URL place, String variant, PathFingerprint files) {
-            return new Fingerprint(hash(variant + "\n" + place), hash(files.text()), files.isSettledAt(System.currentTimeMillis()));
+            return new Fingerprint(
+                    hash(variant + "\n" + place), hash(files.text()), files.isSettledAt(System.currentTimeMillis()));
         }
 
         /** Returns the fingerprint of a part of an entry, given the digest of that part. */

@@ -1,6 +1,5 @@
 package org.gridspace.grid.upload;
 
-import org.gridspace.common.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,13 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.jar.JarFile;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.code.ClassPathResolver;
+import org.gridspace.common.Sha256;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.grid.upload.ClassPathHashCache.Fingerprint;
 import org.gridspace.grid.upload.JobInputStore.ContentWriter;
@@ -249,7 +248,6 @@ public final class ClassPathUploader {
         cache.put(Fingerprint.ofContent(place, TRUSTED_PART, content.digest()), UploadedClassPathEntry.of(stored));
         return stored;
     }
-
 
     private Encrypted encrypt(String what, ContentWriter content) {
         ContentKey key = ContentKey.random();

@@ -1,12 +1,8 @@
 package org.gridspace.worker.input;
 
-import org.gridspace.common.Sha256;
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.ByteArrayOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -15,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.common.Sha256;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.InputEntry;
 import org.gridspace.job.InputList;
@@ -127,5 +124,4 @@ public final class CodeCache {
                 .future()
                 .thenApply(found -> found.orElse(null));
     }
-
 }

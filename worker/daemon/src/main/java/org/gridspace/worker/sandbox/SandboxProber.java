@@ -1,6 +1,5 @@
 package org.gridspace.worker.sandbox;
 
-import org.gridspace.common.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,11 +8,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +20,7 @@ import java.util.zip.ZipOutputStream;
 import org.gridspace.child.ProbeFormat;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
+import org.gridspace.common.Sha256;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.worker.sandbox.TaskNetwork.Reach;
 import org.gridspace.worker.sandbox.probe.EscapeTask;
@@ -147,7 +144,6 @@ final class SandboxProber {
         }
         return bytes.toByteArray();
     }
-
 
     /** Returns a one-line reason why a process could not be started or probed. */
     static String explain(SandboxLevel level, IOException e) {
