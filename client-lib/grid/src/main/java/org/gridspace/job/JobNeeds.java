@@ -50,6 +50,18 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
      */
     public static final String RESTING_CAUSE = "resting-cause";
 
+    /**
+     * The worker registration attribute with the load of the worker's machine or container, as in {@code 35% of 8 cores,
+     * 5200/16000 MB}. It is absent in a worker's first seconds, and in earlier releases.
+     */
+    public static final String LOAD = "load";
+
+    /**
+     * The worker registration attribute that tells a restarted node from a second node: a number that is the same for all
+     * workers of a node, a space, and the worker's start in milliseconds since the epoch. Other workers lack it.
+     */
+    public static final String NODE = "node";
+
     /** The worker's owner has paused it. */
     public static final String BY_OWNER = "owner";
 

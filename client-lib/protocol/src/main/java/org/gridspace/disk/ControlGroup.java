@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads the limits of this process's control group (cgroup v2), as a container or a systemd unit sets them. Java
@@ -28,13 +30,21 @@ public record ControlGroup(Path root) {
 
     /** Returns the lowest memory limit of the group and the groups above it, in bytes; {@link Long#MAX_VALUE} if there is none. */
     public long memoryBytes() {
-        long least = Long.MAX_VALUE;
-        for (String limit : settings("memory.max")) {
-            if (limit.matches("\\d{1,18}")) {
-                least = Math.min(least, Long.parseLong(limit));
-            }
-        }
-        return least;
+        return groups().stream().mapToLong(ControlGroup::memoryLimit).min().orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * Returns how many more bytes the memory limits allow, counting the inactive file cache as free; {@link Long#MAX_VALUE}
+     * if there is no limit.
+     */
+    public long freeBytes() {
+        return groups().stream()
+                .filter(group -> memoryLimit(group) < Long.MAX_VALUE)
+                .mapToLong(group -> memoryLimit(group)
+                        - number(group.resolve("memory.current"), "", 0)
+                        + number(group.resolve("memory.stat"), "inactive_file ", 0))
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /**
@@ -42,29 +52,58 @@ public record ControlGroup(Path root) {
      * if there is none.
      */
     public int processors() {
-        long least = Integer.MAX_VALUE;
-        for (String limit : settings("cpu.max")) {
-            if (limit.matches("[1-9]\\d{0,17} [1-9]\\d{0,17}")) {
-                long quota = Long.parseLong(limit.substring(0, limit.indexOf(' ')));
-                long period = Long.parseLong(limit.substring(limit.indexOf(' ') + 1));
-                least = Math.min(least, (quota + period - 1) / period);
-            }
-        }
-        return (int) least;
+        return lowestQuota().map(group -> (int) Math.ceil(quota(group))).orElse(Integer.MAX_VALUE);
     }
 
     /**
-     * Returns the lines of the named file in this group's directory and in each ancestor's. Unreadable files are
-     * skipped.
+     * Returns a counter that advances as fast as a clock while the lowest CPU quota is fully used; -1 if there is no quota.
+     *
+     * @param cores the number of cores, which limits the use of a higher quota
      */
-    private List<String> settings(String name) {
-        List<String> found = new ArrayList<>();
+    public long busyMicros(int cores) {
+        return lowestQuota()
+                .map(group ->
+                        (long) (number(group.resolve("cpu.stat"), "usage_usec ", 0) / Math.min(cores, quota(group))))
+                .orElse(-1L);
+    }
+
+    private Optional<Path> lowestQuota() {
+        return groups().stream().filter(group -> quota(group) > 0).min(Comparator.comparing(ControlGroup::quota));
+    }
+
+    /** Returns the CPU quota of a group in cores, or 0 if it has none. */
+    private static double quota(Path group) {
+        return lines(group.resolve("cpu.max")).stream()
+                .filter(line -> line.matches("[1-9]\\d{0,17} [1-9]\\d{0,17}"))
+                .map(line -> line.split(" ", 2))
+                .mapToDouble(words -> Double.parseDouble(words[0]) / Double.parseDouble(words[1]))
+                .sum();
+    }
+
+    private static long memoryLimit(Path group) {
+        return number(group.resolve("memory.max"), "", Long.MAX_VALUE);
+    }
+
+    /** Returns the number that follows the given label at the start of a line. */
+    private static long number(Path file, String label, long otherwise) {
+        return lines(file).stream()
+                .filter(line -> line.startsWith(label))
+                .map(line -> line.substring(label.length()))
+                .filter(digits -> digits.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .findFirst()
+                .orElse(otherwise);
+    }
+
+    /** Returns the directories of this group and of its ancestors. */
+    private List<Path> groups() {
+        List<Path> found = new ArrayList<>();
         Path top = root.resolve("sys/fs/cgroup");
         for (String line : lines(root.resolve("proc/self/cgroup"))) {
             if (line.startsWith(UNIFIED)) {
                 Path group = top.resolve(line.substring(UNIFIED.length())).normalize();
                 for (Path each = group; each != null && each.startsWith(top); each = each.getParent()) {
-                    found.addAll(lines(each.resolve(name)));
+                    found.add(each);
                 }
             }
         }

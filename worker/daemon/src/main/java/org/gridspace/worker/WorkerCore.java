@@ -237,6 +237,17 @@ final class WorkerCore {
                 TimeUnit.MILLISECONDS);
     }
 
+    /** Samples the machine's load from now on, and calls the action, which may block, when there are new figures. */
+    void sampleLoad(LoadSampler sampler, Runnable publish) {
+        Runnable sample = () -> {
+            if (sampler.sample(System.nanoTime())) {
+                answers.execute(publish);
+            }
+        };
+        heartbeat.scheduleWithFixedDelay(
+                () -> runLogged(sample), 4 * BEAT_MILLIS, LoadSampler.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
     /**
      * Suspends or resumes the worker. A suspended worker returns all tasks and accepts none, because the machine is
      * needed.

@@ -3,7 +3,9 @@ package org.gridspace.worker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.common.MachineName;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.grid.ProgramTravel;
 import org.gridspace.job.JobNeeds;
@@ -92,12 +95,14 @@ public final class WorkerNode implements AutoCloseable {
     private final @Nullable IdleMonitor watch;
     private final WorkerPresence presence;
     private final Supplier<CompletableFuture<?>> onExit = this::stopAtExit;
+    private final LoadSampler machineLoad = new LoadSampler(ControlGroup.own(), System.nanoTime());
     private final Object spacesLock = new Object();
     private WantedSpaces wanted = WantedSpaces.NONE; // guarded by spacesLock
     private volatile WantedSpaces.@Nullable Space home;
     private volatile WorkerStatus status;
     private volatile SpaceFeeds.Load load = new SpaceFeeds.Load(false, Set.of());
     private volatile String suspensionReason = "";
+    private volatile String nodeAttribute = "";
     private String busyReason; // guarded by this, as are all below
     private boolean isPaused;
     private boolean closed;
@@ -221,11 +226,12 @@ public final class WorkerNode implements AutoCloseable {
         }
         node.pause(isPaused);
         node.begin();
+        node.core.sampleLoad(node.machineLoad, node::announce);
         return node;
     }
 
     /**
-     * Starts a worker for the scale benchmark. It differs from other workers only in having no sandbox.
+     * Starts a worker for the scale benchmark. It differs from other workers only in having no sandbox and reporting no load.
      *
      * @param runners creates a runner for one task of the named owner; the runner must not load the task
      */
@@ -377,6 +383,8 @@ public final class WorkerNode implements AutoCloseable {
         attributes.put(JobNeeds.RESTING, resting);
         attributes.put(JobNeeds.RESTING_CAUSE, resting.isEmpty() ? "" : suspensionCause());
         attributes.put(JobNeeds.DECLINES, health.declinedJobs());
+        attributes.put(JobNeeds.LOAD, machineLoad.attribute());
+        attributes.put(JobNeeds.NODE, nodeAttribute);
         attributes.values().removeIf(String::isEmpty);
         attributes.put("sandbox", sandbox.level().toString());
         attributes.put("accepts", admission.acceptsUntrusted() ? "all" : "own");
@@ -447,6 +455,21 @@ public final class WorkerNode implements AutoCloseable {
      */
     public Map<String, Duration> phaseTimes() {
         return core.phaseTimes();
+    }
+
+    /** Announces that this worker replaces all earlier workers of the node with the given home. Returns this worker. */
+    public WorkerNode inNode(Path nodeHome) {
+        int key = nodeHome.toAbsolutePath().hashCode();
+        try { // containers that share a host name may have different homes at the same path
+            key = Objects.hash(
+                    key,
+                    Files.readAttributes(nodeHome, BasicFileAttributes.class).fileKey());
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "Cannot examine the node's home; its path alone identifies the node", e);
+        }
+        nodeAttribute = key + " " + System.currentTimeMillis();
+        announce();
+        return this;
     }
 
     /**

@@ -240,7 +240,9 @@ final class NodeServices implements AutoCloseable {
         WorkerConfig config = wanted == null || !mayRunTasks() ? null : overrides.limit(wanted.apply(network));
         worker.reconcile(
                 config == null ? null : List.of(config, Node.stamp(config.policy())),
-                () -> workerMetrics.count(workerStarter.start(Objects.requireNonNull(config), isPaused())));
+                () -> workerMetrics.count(workerStarter
+                        .start(Objects.requireNonNull(config), isPaused())
+                        .inNode(home)));
         worker.running()
                 .ifPresent(its ->
                         its.stayWith(space.running().map(SpaceHost::address).orElse(null)));
