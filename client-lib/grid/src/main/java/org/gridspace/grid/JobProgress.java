@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import org.gridspace.grid.result.FailureLocation;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -12,6 +13,7 @@ import java.util.function.Supplier;
 import org.gridspace.grid.state.ElementCounters;
 import org.gridspace.grid.state.TaskCounters;
 import org.gridspace.grid.upload.UploadMonitor;
+import org.gridspace.job.ResultEntry;
 import org.jspecify.annotations.Nullable;
 
 /** Reports how many tasks and elements of a job have finished, if the job's options ask for that. Thread-safe. */
@@ -81,11 +83,10 @@ final class JobProgress {
         }
     }
 
-    /** Records that the named worker has returned a result. */
-    void recordWorker(@Nullable String worker) {
-        ProgressReporter started = reporter;
-        if (started != null && worker != null) {
-            started.recordWorker(worker);
+    /** Records the worker that has returned a result. */
+    void recordWorker(ResultEntry result) {
+        if (reporter != null && result.worker != null) {
+            reporter.recordWorker(result.worker, FailureLocation.machineOf(result));
         }
     }
 

@@ -348,7 +348,7 @@ final class MapRun implements AutoCloseable {
     }
 
     private void onFinished(Finished batch) {
-        batch.future().worker().ifPresent(progress::recordWorker);
+        batch.future().worker().ifPresent(name -> progress.recordWorker(name, batch.machine()));
         Object result;
         try {
             result = batch.future().join();

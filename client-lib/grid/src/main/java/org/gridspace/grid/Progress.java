@@ -13,7 +13,7 @@ import org.gridspace.annotation.PublicApi;
  * @param total the number of all elements or tasks, or empty while it is unknown
  * @param elapsed the time since the start
  * @param perSecond the rate at which they have recently finished
- * @param workers the number of workers that have returned results
+ * @param workers the number of workers that have returned results; a restarted worker counts once
  */
 @PublicApi
 public record Progress(long done, OptionalLong total, Duration elapsed, double perSecond, int workers) {

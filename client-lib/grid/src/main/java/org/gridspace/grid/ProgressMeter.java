@@ -2,10 +2,13 @@ package org.gridspace.grid;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.gridspace.annotation.Internal;
 
 /** Turns counts of finished work into {@link Progress}, with the rate over the recent past. Thread-safe. */
@@ -15,15 +18,35 @@ public final class ProgressMeter {
     private static final long RECENT_NANOS = 10_000_000_000L;
 
     private static final int MIN_SAMPLES = 20;
-    private static final int MAX_WORKERS = 100_000;
+    private static final int MAX_WORKERS = 10_000;
+
+    /** No worker restarts and returns a result in less time. */
+    private static final long RESTART_NANOS = 1_000_000_000L;
 
     private final long startNanos;
-    private final Set<String> workers = ConcurrentHashMap.newKeySet();
+    private final Map<String, Worker> workers = new HashMap<>(); // guarded by this, as is the next field
+    private final Set<Worker> counted = new HashSet<>();
     private final Deque<Sample> samples = new ArrayDeque<>(); // guarded by this
 
     private long reused; // guarded by this
 
     private record Sample(long done, long nanos) {}
+
+    private static final class Worker {
+        final String machine;
+        long lastNanos;
+        long intervalNanos;
+
+        Worker(String machine, long startNanos) {
+            this.machine = machine;
+            this.lastNanos = startNanos;
+        }
+
+        boolean mayBeReplaced(String byMachine, long nowNanos) {
+            boolean isSameMachine = !machine.isEmpty() && machine.equals(byMachine);
+            return nowNanos - lastNanos > (isSameMachine ? RESTART_NANOS : RECENT_NANOS + 4 * intervalNanos);
+        }
+    }
 
     /** Creates a meter for work that has started at the given {@link System#nanoTime}. */
     public ProgressMeter(long startNanos) {
@@ -31,11 +54,27 @@ public final class ProgressMeter {
         samples.add(new Sample(0, startNanos));
     }
 
-    /** Records that the named worker has returned a result. */
-    void recordWorker(String name) {
-        if (workers.size() < MAX_WORKERS) {
-            workers.add(name);
+    /**
+     * Records that the named worker has returned a result. A worker has a new name after a restart. A new name therefore
+     * replaces one that is silent on the same machine or long overdue on another, until that one returns a result again.
+     */
+    synchronized void recordWorker(String name, String machine, long nowNanos) {
+        Worker worker = workers.get(name);
+        if (worker == null) {
+            if (workers.size() >= MAX_WORKERS) {
+                return;
+            }
+            counted.stream()
+                    .filter(other -> other.mayBeReplaced(machine, nowNanos))
+                    .max(Comparator.comparingLong(other -> nowNanos - other.lastNanos))
+                    .ifPresent(counted::remove);
+            worker = new Worker(machine, startNanos);
+            workers.put(name, worker);
         }
+        // Results arrive in bursts, so the longer intervals are forgotten slowly.
+        worker.intervalNanos = Math.max(nowNanos - worker.lastNanos, worker.intervalNanos / 10 * 9);
+        worker.lastNanos = nowNanos;
+        counted.add(worker);
     }
 
     /** Leaves the time before the given count out of the rate. */
@@ -74,6 +113,6 @@ public final class ProgressMeter {
                 total < 0 ? OptionalLong.empty() : OptionalLong.of(total),
                 elapsed(nowNanos),
                 perSecond,
-                workers.size());
+                counted.size());
     }
 }

@@ -68,8 +68,10 @@ final class ProgressReporter implements UploadMonitor.Listener {
     }
 
     /** Records that the named worker has returned a result. */
-    void recordWorker(String name) {
-        meter.recordWorker(name);
+    void recordWorker(String name, String machine) {
+        if (options.isWanted()) {
+            meter.recordWorker(name, machine, System.nanoTime());
+        }
     }
 
     /**

@@ -47,6 +47,11 @@ final class RunningBatches {
             return future.worker().orElse("");
         }
 
+        /** Returns the machine of the worker that has answered, or an empty string. */
+        String machine() {
+            return future instanceof TaskFuture<?> task ? task.machine() : "";
+        }
+
         /** Returns the serialized size of the result, or 0 if it is unknown. */
         long resultBytes() {
             return future instanceof TaskFuture<?> task ? task.resultBytes() : 0;

@@ -49,9 +49,9 @@ class ProgressBarTest {
 
     @Test
     void update_largeCounts_abbreviatesThemAndNamesTheWorkers() {
-        meter.recordWorker("a");
-        meter.recordWorker("b");
-        meter.recordWorker("a");
+        meter.recordWorker("a", "ash", SECOND);
+        meter.recordWorker("b", "birch", SECOND);
+        meter.recordWorker("a", "ash", 2 * SECOND);
 
         new ProgressBar(line, false, "trials").update(meter.measure(42_000_000, 100_000_000, 20 * SECOND));
 

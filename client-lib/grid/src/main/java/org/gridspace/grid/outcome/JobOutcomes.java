@@ -28,7 +28,7 @@ public final class JobOutcomes implements JobTasks.Outcomes {
     private final ResultReader reader;
     private final JobSharedHeap heap;
     private final CreditReporter credits;
-    private final Consumer<@Nullable String> onWorker;
+    private final Consumer<ResultEntry> onWorker;
 
     public JobOutcomes(
             JobContext job,
@@ -37,7 +37,7 @@ public final class JobOutcomes implements JobTasks.Outcomes {
             ResultReader reader,
             JobSharedHeap heap,
             CreditReporter credits,
-            Consumer<@Nullable String> onWorker) {
+            Consumer<ResultEntry> onWorker) {
         this.trusted = job.trusted();
         this.outage = job.outage();
         this.state = state;
@@ -113,7 +113,7 @@ public final class JobOutcomes implements JobTasks.Outcomes {
     @Override
     public void onAccepted(ResultEntry result) {
         credits.recordResult(result);
-        onWorker.accept(result.worker);
+        onWorker.accept(result);
     }
 
     @Override

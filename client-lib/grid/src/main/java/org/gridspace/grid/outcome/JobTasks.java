@@ -395,6 +395,7 @@ public final class JobTasks {
 
         private void complete(TaskFuture<?> future, ResultVote vote) {
             future.setWorker(vote.result().worker);
+            future.setMachine(FailureLocation.machineOf(vote.result()));
             if (!future.isDone()) {
                 long bytes = ResultReader.sizeOf(vote.result());
                 future.setResult(vote.result().kind, bytes + fileBytes);

@@ -57,6 +57,7 @@ public class TaskFuture<V extends @Nullable Object> extends FutureTask<V> implem
     private volatile int number = -1;
     private volatile @Nullable TaskStatusReader statusReader;
     private volatile @Nullable String worker;
+    private volatile String machine = "";
     private volatile @Nullable CancelListener cancelListener;
     private @Nullable Consumer<TaskFuture<V>> doneListener; // guarded by this, as are the fields below
     private @Nullable Stage stage;
@@ -228,6 +229,15 @@ public class TaskFuture<V extends @Nullable Object> extends FutureTask<V> implem
         number = task.number;
         statusReader = task.statusReader;
         cancelListener = task::cancel;
+    }
+
+    public void setMachine(String name) {
+        machine = name;
+    }
+
+    /** Returns the machine of the worker that finished the task, or an empty string. */
+    public String machine() {
+        return machine;
     }
 
     /** Records the worker that finished the task. The name is untrusted, and {@link #worker} sanitizes it. */
