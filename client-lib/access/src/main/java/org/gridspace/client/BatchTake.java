@@ -23,7 +23,7 @@ public final class BatchTake {
         QuerySet<T> wanted = QuerySet.of(query);
         PendingMatch<List<PackedEntry>> take = client.takeAllPacked(wanted.templates(), Long.MAX_VALUE, most, 0);
         return new PendingMatch<>(
-                take.future().thenApply(found -> found.map(entries -> unpack(wanted, entries))), take::withdraw);
+                take.future().thenApply(found -> found.map(entries -> unpack(wanted, entries))), take.call);
     }
 
     private static <T> List<T> unpack(QuerySet<T> wanted, List<PackedEntry> entries) {

@@ -68,6 +68,7 @@ final class MatchCall<T> extends WaitingCall<T> {
             }
             return found.transaction() != 0 || !kind.takes();
         }
+        entryId = found.entryId();
         try {
             var entry = new PackedEntry(type, found.fields());
             return future.complete(Optional.of(mapper.of(session, entry, found))) || !kind.takes();

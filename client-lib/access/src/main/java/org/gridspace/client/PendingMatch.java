@@ -12,11 +12,11 @@ import org.gridspace.annotation.Internal;
 @Internal
 public final class PendingMatch<T> {
     private final CompletableFuture<Optional<T>> future;
-    private final Runnable withdrawal;
+    final WaitingCall<?> call;
 
-    PendingMatch(CompletableFuture<Optional<T>> future, Runnable withdrawal) {
+    PendingMatch(CompletableFuture<Optional<T>> future, WaitingCall<?> call) {
         this.future = future;
-        this.withdrawal = withdrawal;
+        this.call = call;
     }
 
     /**
@@ -31,12 +31,17 @@ public final class PendingMatch<T> {
         return future;
     }
 
+    /** Returns the space's ID of the single entry that has been found, or 0. An entry keeps its ID if its take is undone. */
+    public long entryId() {
+        return call.entryId;
+    }
+
     /**
      * Withdraws the request and returns {@link #future}. If an entry was found before the withdrawal took effect, the
      * future still delivers it, so no entry is lost.
      */
     public CompletableFuture<Optional<T>> withdraw() {
-        withdrawal.run();
+        call.withdraw();
         return future;
     }
 }

@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 abstract class WaitingCall<T> implements ReplySink {
     final Session session;
     final ReplyFuture<Optional<T>> future = new ReplyFuture<>();
+
+    /** The ID of the entry that has been found; set before the future completes. */
+    volatile long entryId;
+
     private @Nullable Guards guards;
     private boolean awaited;
     private boolean withdrawn;
@@ -54,7 +58,7 @@ abstract class WaitingCall<T> implements ReplySink {
 
     final PendingMatch<T> start() {
         prepare();
-        return new PendingMatch<>(future, this::withdraw);
+        return new PendingMatch<>(future, this);
     }
 
     final void send(LongFunction<Request> request) {

@@ -26,6 +26,12 @@ public final class LockSessions implements AutoCloseable {
         return new LockSessions(SpaceClient.connect(address, SHORT, Identity.ANONYMOUS));
     }
 
+    /** Opens a session with a lease of two seconds that sends nothing by itself, like a frozen process. */
+    public static LockSessions mute(SpaceAddress address) throws IOException {
+        var config = new ClientConfig(2_000, 600_000, 5_000, 600_000);
+        return new LockSessions(SpaceClient.connect(address, config, Identity.ANONYMOUS));
+    }
+
     /** Returns the lease of a {@link #brief} session in milliseconds. */
     public static long briefMillis() {
         return SHORT.leaseMillis();

@@ -1,7 +1,9 @@
 package org.gridspace.grid.report;
 
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -50,6 +52,7 @@ public final class TaskOutputCollector {
     private static final int SHORT_NAME = 8;
     private static final int MAX_CLEARED = 1_000;
     private static final int MAX_NOTICES = 1_000;
+    private static final int MAX_REMEMBERED = 256;
     private static final long RETRY_MILLIS = 500;
     private static final long FETCH_SECONDS = 10;
     private static final long READING_SECONDS = 1;
@@ -71,6 +74,12 @@ public final class TaskOutputCollector {
     private final Queue<ReceivedOutput> arrived = new ConcurrentLinkedQueue<>(); // in the order sent by the space
     /** The hash codes of the shown lines about withheld names and changed copies. Guarded by this. */
     private final Set<Integer> notices = new HashSet<>();
+
+    /**
+     * Identifies the latest entries. If the session expires, as when the program is frozen, the space restores the entries
+     * that it has sent in the meantime, although the program still receives them. Guarded by itself.
+     */
+    private final Set<Long> taken = new LinkedHashSet<>();
 
     private final IntFunction<@Nullable TaskFuture<?>> futures;
     private final ThreadPoolExecutor display;
@@ -148,7 +157,7 @@ public final class TaskOutputCollector {
         pending.remove(match);
         if (found != null && found.isPresent()) {
             OutputEntry entry = found.get();
-            arrived(entry, entry.number == null ? null : futures.apply(entry.number));
+            arrived(entry, match.entryId(), entry.number == null ? null : futures.apply(entry.number));
             display.execute(() -> {
                 show();
                 requestOutput();
@@ -162,7 +171,15 @@ public final class TaskOutputCollector {
     }
 
     /** Queues received output for display. Called in the order of the replies. */
-    private void arrived(OutputEntry entry, @Nullable TaskFuture<?> future) {
+    private void arrived(OutputEntry entry, long id, @Nullable TaskFuture<?> future) {
+        synchronized (taken) {
+            long key = 31 * id + Objects.hash(entry.number, entry.text); // a space that has lost writes reuses IDs
+            if (!taken.add(key)) {
+                return;
+            } else if (taken.size() > MAX_REMEMBERED) {
+                taken.remove(taken.iterator().next());
+            }
+        }
         printed = true;
         arrived.add(new ReceivedOutput(entry, future));
         if (entry.number != null && Boolean.TRUE.equals(entry.last)) {
@@ -217,10 +234,10 @@ public final class TaskOutputCollector {
      */
     private boolean fetch(int number, TaskFuture<?> future) {
         try {
-            return client.take(OutputEntry.template(job, number), 0)
-                    .future()
+            PendingMatch<OutputEntry> match = client.take(OutputEntry.template(job, number), 0);
+            return match.future()
                     .thenApply(found -> {
-                        found.ifPresent(entry -> arrived(entry, future));
+                        found.ifPresent(entry -> arrived(entry, match.entryId(), future));
                         return found.isPresent();
                     })
                     .get(FETCH_SECONDS, TimeUnit.SECONDS);

@@ -1,0 +1,79 @@
+package org.gridspace.grid.report;
+
+import org.gridspace.job.JobTrust;
+import org.gridspace.job.Scheduling;
+import org.gridspace.job.SandboxDemand;
+import org.gridspace.grid.state.JobSettings;
+import java.util.function.Consumer;
+import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.gridspace.client.LockSessions;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.job.OutputEntry;
+import org.gridspace.server.net.ConnectionLimits;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.server.net.SpaceServerConfig;
+import org.junit.jupiter.api.Test;
+
+class TaskOutputCollectorTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private static final JobSettings SHOWING = new JobSettings(Map.of(), SandboxDemand.PROCESS, PATIENCE, Map.of(), true, true, Scheduling.STANDARD, JobTrust.STANDARD, false, Map.of(), null);
+
+private final UUID job = UUID.randomUUID();
+    private final List<String> shown = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Boolean> thawed = new CompletableFuture<>();
+
+    private void print(SpaceClient worker, String text) throws Exception {
+        OutputEntry entry = OutputEntry.template(job, 0);
+        entry.worker = "w";
+        entry.text = text;
+        worker.write(entry, 2 * PATIENCE.toMillis()).get();
+    }
+
+    @Test
+    void output_restoredAfterTheProgramWasFrozen_isShownOnce() throws Exception {
+        var config = new SpaceServerConfig("output", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard());
+        try (SpaceServer server = SpaceServer.start(config);
+                SpaceClient worker = SpaceClient.connect(server.address());
+                LockSessions program = LockSessions.mute(server.address())) {
+            Consumer<String> screen = text -> {
+                text.lines().forEach(shown::add);
+                thawed.join(); };
+            var collector = new TaskOutputCollector(
+                    program.client(),
+                    job,
+                    "job",
+                    SHOWING,
+                    number -> null,
+                    screen,
+                    new JobLogWriter(null, job, 0));
+            collector.start();
+            program.client().readIfExists(OutputEntry.template(job), 0).future().get(); // follows the collector's takes
+            print(worker, "tick\n");
+            await().atMost(PATIENCE).until(() -> !shown.isEmpty());
+            assertThat(worker.read(OutputEntry.template(job), PATIENCE.toMillis())
+                            .future()
+                            .get())
+                    .as("the entry, after the program's session has expired")
+                    .isPresent();
+
+            print(worker, "tick\n");
+            print(worker, "end\n");
+            thawed.complete(true);
+
+            await().atMost(PATIENCE).until(() -> shown.contains("[job 0 @w] end"));
+            collector.stop();
+            assertThat(shown).containsExactly("[job 0 @w] tick", "[job 0 @w] tick", "[job 0 @w] end");
+        } finally {
+            thawed.complete(true);
+        }
+    }
+}
