@@ -3,6 +3,7 @@ package org.gridspace.viewer.model;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
@@ -32,9 +33,9 @@ final class ClientNameCache {
     }
 
     /** Returns the cached clients by process, as of the given space time. */
-    SpaceSessions sessions(long nowMillis) {
+    SpaceSessions sessions(UUID space, long nowMillis) {
         Map<Long, Answer.Client> clients = known;
-        return new SpaceSessions(clients.values(), clients.size() < MAX_CLIENTS, nowMillis);
+        return new SpaceSessions(space, clients.values(), clients.size() < MAX_CLIENTS, nowMillis);
     }
 
     /** Returns all cached clients. */

@@ -92,7 +92,34 @@ public record GridWorker(
     /** Returns the name of the worker's machine or, if it reports none, the machine's address. */
     String machine() {
         String machine = attributes.getOrDefault(MemberInfo.MACHINE, "");
-        return machine.isEmpty() ? MemberInfo.hostOf(address) : name(machine);
+        return machine.isEmpty() ? host() : name(machine);
+    }
+
+    /** Returns the address of the worker's machine. */
+    String host() {
+        return MemberInfo.hostOf(address);
+    }
+
+    String ownerName() {
+        return Owner.of(attributes.get(Owner.ATTRIBUTE)).name();
+    }
+
+    boolean isOfNode() {
+        return attributes.containsKey(JobNeeds.NODE);
+    }
+
+    /** Returns whether two workers of one machine are known to belong to different nodes. */
+    boolean isOfAnotherNode(GridWorker other) {
+        return isOfNode() && other.isOfNode() && !node().regionMatches(0, other.node(), 0, node().indexOf(' ') + 1);
+    }
+
+    /** Returns whether two workers of one machine belong to the same node, which has started this one later. */
+    boolean isLaterOfSameNode(GridWorker other) {
+        return other.isOfNode() && !isOfAnotherNode(other) && node().compareTo(other.node()) > 0;
+    }
+
+    private String node() {
+        return attributes.getOrDefault(JobNeeds.NODE, "");
     }
 
     /** Returns the process by which spaces know the worker's sessions. Its ID is empty if it is unknown. */
@@ -131,12 +158,12 @@ public record GridWorker(
                 .filter(label -> !label.isEmpty())
                 .map(GridWorker::name)
                 .toList();
-        String whose = Owner.of(attributes.get(Owner.ATTRIBUTE)).name();
         return new WorkerSummary(
                 id,
                 machine(),
-                address,
-                whose,
+                host(),
+                name(attributes.getOrDefault("pid", "")),
+                ownerName(),
                 state,
                 cause,
                 says,
@@ -146,6 +173,7 @@ public record GridWorker(
                 missing,
                 isOpen,
                 labels,
+                goneMillis < 0 ? WorkerSummary.Load.of(attributes.getOrDefault(JobNeeds.LOAD, "")) : null,
                 goneMillis);
     }
 

@@ -98,7 +98,7 @@ public final class JobInspector {
                 : TaskLeases.read(space);
         neglected = neglected(space, census);
         clients.refresh(space); // last, so that it includes the clients that the entries name
-        SpaceSessions sessions = clients.sessions(figures.nowMillis());
+        SpaceSessions sessions = clients.sessions(space.address().spaceId(), figures.nowMillis());
         return new SpaceJobs(
                 space.address().name(), findings(leases, sessions, figures.nowMillis(), now), leases, sessions);
     }

@@ -23,7 +23,8 @@ public final class SpaceJobs {
         this.space = space;
         this.jobs = List.copyOf(jobs);
         this.sessions = sessions;
-        this.hasAllLeases = leases.isComplete();
+        this.hasAllLeases = leases.isComplete() // a new leader does not know the holders until they reconnect
+                && leases.all().stream().allMatch(lease -> sessions.holder(lease.client()) != null);
         Map<UUID, SlotUse> byJob = new HashMap<>();
         for (JobFindings job : jobs) {
             JobSpec spec = job.spec();

@@ -129,8 +129,9 @@ public final class SpacePoller implements AutoCloseable {
         }
         try {
             var fresh = new ClientNameCache();
-            fresh.refresh(space());
-            return fresh.sessions(nowMillis());
+            SpaceClient space = space();
+            fresh.refresh(space);
+            return fresh.sessions(space.address().spaceId(), nowMillis());
         } catch (Exception e) {
             return null;
         }

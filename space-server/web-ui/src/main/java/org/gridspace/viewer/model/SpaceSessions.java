@@ -1,8 +1,11 @@
 package org.gridspace.viewer.model;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.insight.Answer;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +19,12 @@ import org.jspecify.annotations.Nullable;
  * is a nameless session with blocked requests, which masters and workers have.
  */
 final class SpaceSessions {
+    private static final Comparator<Answer.Client> LIVELINESS =
+            Comparator.comparing(Answer.Client::connected).thenComparingLong(Answer.Client::untilMillis);
+
     private final Map<Process, Answer.Client> byProcess = new HashMap<>();
     private final Map<Long, Process> processes = new HashMap<>();
+    private final UUID space;
     private final boolean isEveryoneNamed;
     private final long nowMillis;
 
@@ -56,7 +63,8 @@ final class SpaceSessions {
      * @param isComplete whether these are all clients of the space
      * @param nowMillis the space time
      */
-    SpaceSessions(Collection<Answer.Client> clients, boolean isComplete, long nowMillis) {
+    SpaceSessions(UUID space, Collection<Answer.Client> clients, boolean isComplete, long nowMillis) {
+        this.space = space;
         this.nowMillis = nowMillis;
         this.isEveryoneNamed =
                 isComplete && clients.stream().noneMatch(client -> client.name().isEmpty() && client.waits() > 0);
@@ -64,7 +72,7 @@ final class SpaceSessions {
             if (!client.name().isEmpty()) {
                 Process process = Process.of(client.name());
                 processes.put(client.client(), process);
-                byProcess.merge(process, client, (one, other) -> one.connected() ? one : other);
+                byProcess.merge(process, client, BinaryOperator.maxBy(LIVELINESS));
             }
         }
     }
@@ -79,10 +87,18 @@ final class SpaceSessions {
         return isEveryoneNamed ? Presence.ABSENT : Presence.UNKNOWN;
     }
 
-    /** Returns the time until the session of a process expires unless it is renewed, or 0 if it has none. */
-    long leftMillis(Process process) {
+    UUID space() {
+        return space;
+    }
+
+    long nowMillis() {
+        return nowMillis;
+    }
+
+    /** Returns the space time at which the session of a process expires unless it is renewed, or 0 if it has none. */
+    long untilMillis(Process process) {
         Answer.Client client = byProcess.get(process);
-        return client == null ? 0 : Math.max(0, client.untilMillis() - nowMillis);
+        return client == null ? 0 : client.untilMillis();
     }
 
     /** Returns the process that has the given session, or null if it is unknown. */

@@ -2,18 +2,22 @@ package org.gridspace.viewer.model;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.viewer.model.SpaceSessions.Presence;
+import org.gridspace.vocabulary.Timeout;
 
 /**
- * Describes the workers of a grid, and remembers those that have gone. A tracker does not say why a registration has
- * ended, and lists a killed worker for half a minute, so the cause and the time come from the worker's sessions. Times
- * are in milliseconds. Thread-safe.
+ * Describes the workers of a grid, and remembers those that have gone and have not been restarted. A tracker does not say
+ * why a registration has ended, and lists a killed worker for half a minute, so the cause and the time come from the
+ * worker's sessions. Times are in milliseconds. Thread-safe.
  */
 final class WorkerRoster {
     static final long GONE_KEPT_MILLIS = 86_400_000;
@@ -25,36 +29,86 @@ final class WorkerRoster {
     /** The time after which a tracker no longer lists a killed worker. */
     private static final long UNLISTED_MILLIS = 45_000;
 
+    /** A registration outlasts a dead worker by half its lease, so only the worker itself can end it within this time. */
+    private final long cancelledMillis = Timeout.REGISTRATION_LEASE.millis() * 2 / 5;
+
     private final Map<String, Known> known = new LinkedHashMap<>();
 
+    /** A connected session, as the poll at the given space time has shown it. */
+    private record Sighting(long spaceMillis, long untilMillis, long at) {}
+
     private static final class Known {
+        final long firstSeenAt;
+
+        /** Whether an earlier worker had the same process ID, as in a container, so that sessions count for both. */
+        final boolean hasReusedId;
+
+        final Map<UUID, Sighting> bySpace = new HashMap<>();
         GridWorker worker;
         boolean isRegistered;
+        boolean isConnected;
+        boolean isSilent;
+        boolean isReplaced;
+        boolean hasReplaced;
         long seenAt;
+        long unlistedAt;
 
-        /** When the worker was last seen connected, and when its session would have expired; 0 if never. */
-        long connectedAt;
+        /** The latest time at which the worker has certainly been running. An open connection does not prove that. */
+        long aliveAt;
 
-        long sessionUntil;
-
-        /** The way in which its sessions have ended: as in {@link WorkerSummary#cause}, or empty if they have not. */
-        String end = "";
-
-        Known(GridWorker worker, long now) {
+        Known(GridWorker worker, boolean hasReusedId, long now) {
+            this.hasReusedId = hasReusedId;
             this.worker = worker;
+            this.firstSeenAt = now;
             this.seenAt = now;
-        }
-
-        /** A worker that is still registered has only left its spaces, or has not needed to reconnect to them. */
-        boolean hasOutlivedItsSessions(long now) {
-            return end.equals(WorkerSummary.SILENT)
-                    ? now - seenAt > UNLISTED_MILLIS
-                    : now - connectedAt > MAX_GAP_MILLIS;
         }
 
         /** A session can also end because its space does, so only a broken connection outweighs a registration. */
         boolean isGone() {
-            return !isRegistered || end.equals(WorkerSummary.SILENT);
+            return !isRegistered || isSilent;
+        }
+
+        void list(boolean isListed, long now) {
+            unlistedAt = isRegistered ? now : unlistedAt;
+            isRegistered = isListed;
+            aliveAt = isListed ? Math.max(aliveAt, now - UNLISTED_MILLIS) : aliveAt;
+        }
+
+        void observe(List<SpaceSessions> spaces, long now) {
+            SpaceSessions.Process process = worker.process();
+            bySpace.values().removeIf(sighting -> now - sighting.at > MAX_GAP_MILLIS);
+            isConnected = false;
+            boolean isCutOff = false;
+            for (SpaceSessions space : spaces) {
+                Presence presence = space.of(process);
+                Sighting last = bySpace.remove(space.space());
+                if (presence == Presence.CONNECTED) {
+                    var next = new Sighting(space.nowMillis(), space.untilMillis(process), now);
+                    bySpace.put(space.space(), last != null && last.spaceMillis == next.spaceMillis ? last : next);
+                    isConnected = true;
+                }
+                boolean isAbsent = presence == Presence.ABSENT;
+                if (presence == Presence.DISCONNECTED && (last != null || !hasReusedId)
+                        || isAbsent && last != null && space.nowMillis() >= last.untilMillis) {
+                    isCutOff = true;
+                } else if (last != null && (isAbsent || space.untilMillis(process) > last.untilMillis)) {
+                    aliveAt = Math.max(aliveAt, last.at); // it has closed or renewed the session since
+                }
+            }
+            boolean hasSurvived = isRegistered && now - seenAt > UNLISTED_MILLIS;
+            isSilent = !isConnected && (isCutOff || isSilent && !hasSurvived);
+        }
+
+        /** Returns whether this worker, which has the same machine name and owner, has taken the place of another. */
+        boolean replaces(Known old) {
+            boolean hasFollowed = firstSeenAt > old.aliveAt;
+            if (worker.isLaterOfSameNode(old.worker)) {
+                return hasFollowed || old.isGone();
+            }
+            return old.isGone()
+                    && firstSeenAt > old.firstSeenAt
+                    && !worker.isOfAnotherNode(old.worker)
+                    && (hasFollowed || worker.address().equals(old.worker.address()));
         }
     }
 
@@ -65,45 +119,55 @@ final class WorkerRoster {
      */
     synchronized void update(List<GridWorker> registered, List<SpaceSessions> sessions, long now) {
         Set<String> keys = new HashSet<>();
+        Set<String> earlier =
+                known.values().stream().map(its -> its.worker.address()).collect(Collectors.toSet());
         for (GridWorker worker : registered) {
             String key = worker.id().isEmpty() ? worker.address() : worker.id();
             keys.add(key);
-            known.computeIfAbsent(key, fresh -> new Known(worker, now)).worker = worker;
+            known.computeIfAbsent(key, fresh -> new Known(worker, earlier.contains(worker.address()), now)).worker =
+                    worker;
         }
         known.forEach((key, its) -> {
-            its.isRegistered = keys.contains(key);
-            if (its.isRegistered || its.end.isEmpty() && now - its.seenAt <= MAX_GAP_MILLIS * 2) {
-                observe(its, sessions, now);
+            its.list(keys.contains(key), now);
+            if (its.isRegistered || !its.isSilent && now - its.seenAt <= MAX_GAP_MILLIS * 2) {
+                its.observe(sessions, now);
             }
             its.seenAt = its.isGone() ? its.seenAt : now;
+            its.isReplaced = false;
         });
         known.values().removeIf(its -> its.isGone() && now - its.seenAt > GONE_KEPT_MILLIS);
-        known.values().removeAll(gone().stream().skip(MAX_GONE).toList());
+        known.values().removeAll(Set.copyOf(gone().stream().skip(MAX_GONE).toList()));
+        known.values().stream()
+                .collect(Collectors.groupingBy(its -> List.of(its.worker.machine(), its.worker.ownerName())))
+                .values()
+                .forEach(WorkerRoster::findRestarts);
+        known.values().removeIf(its -> its.isReplaced && !its.isRegistered);
     }
 
-    private static void observe(Known its, List<SpaceSessions> sessions, long now) {
-        SpaceSessions.Process process = its.worker.process();
-        List<Presence> seen = sessions.stream().map(space -> space.of(process)).toList();
-        if (seen.contains(Presence.CONNECTED)) {
-            long left = sessions.stream()
-                    .mapToLong(space -> space.leftMillis(process))
-                    .max()
-                    .orElse(0);
-            its.end = "";
-            its.connectedAt = now;
-            its.sessionUntil = now + left;
-        } else if (seen.contains(Presence.DISCONNECTED)) {
-            its.end = WorkerSummary.SILENT;
-        } else if (its.isRegistered && its.hasOutlivedItsSessions(now)) {
-            its.end = "";
-        } else if (its.end.isEmpty() && seen.contains(Presence.ABSENT) && now - its.connectedAt <= MAX_GAP_MILLIS) {
-            its.end = now < its.sessionUntil ? WorkerSummary.LEFT : WorkerSummary.SILENT;
+    /** Pairs workers with their successors. A machine may come back with another address, unless others have its name. */
+    private static void findRestarts(List<Known> namesakes) {
+        Set<Known> paired = new HashSet<>();
+        for (Known old : namesakes) {
+            if (old.isGone() || old.worker.isOfNode()) {
+                namesakes.stream()
+                        .filter(next -> next.replaces(old))
+                        .filter(next -> next.worker.isLaterOfSameNode(old.worker)
+                                || !next.hasReplaced && !paired.contains(next))
+                        .filter(next ->
+                                namesakes.size() == 2 || next.worker.host().equals(old.worker.host()))
+                        .findFirst()
+                        .ifPresent(next -> {
+                            paired.add(next);
+                            old.isReplaced = true;
+                            next.hasReplaced |= !old.isRegistered;
+                        });
+            }
         }
     }
 
     private List<Known> gone() {
         return known.values().stream()
-                .filter(Known::isGone)
+                .filter(its -> its.isGone() && !its.isReplaced)
                 .sorted(Comparator.comparingLong((Known its) -> its.seenAt).reversed())
                 .toList();
     }
@@ -118,7 +182,7 @@ final class WorkerRoster {
         boolean hasAllLeases = isWhole && grid.stream().allMatch(SpaceJobs::hasAllLeases);
         List<WorkerSummary> all = new ArrayList<>();
         known.values().stream()
-                .filter(its -> !its.isGone())
+                .filter(its -> !its.isGone() && !its.isReplaced)
                 .map(its -> present(its.worker, grid, hasAllLeases))
                 .sorted(Comparator.comparing(WorkerSummary::machine).thenComparing(WorkerSummary::address))
                 .forEach(all::add);
@@ -142,7 +206,8 @@ final class WorkerRoster {
         }
         String fault = worker.jobFault("");
         String says = fault.isEmpty() ? "" : "It has given back the tasks of a job: " + fault + ".";
-        return worker.summary(seen > 0 ? WorkerSummary.WORKING : WorkerSummary.IDLE, "", says, busy, -1);
+        String state = seen > 0 ? WorkerSummary.WORKING : isKnown ? WorkerSummary.IDLE : WorkerSummary.UNKNOWN;
+        return worker.summary(state, "", says, busy, -1);
     }
 
     private static WorkerSummary paused(GridWorker worker, String cause, int busy) {
@@ -150,13 +215,14 @@ final class WorkerRoster {
                 WorkerSummary.PAUSED, cause, "It takes no tasks because " + worker.resting() + ".", busy, -1);
     }
 
-    private static WorkerSummary gone(Known its, long now) {
-        String says = switch (its.end) {
+    private WorkerSummary gone(Known its, long now) {
+        boolean hasLeft = !its.isConnected && Math.abs(its.unlistedAt - its.aliveAt) <= cancelledMillis;
+        String cause = its.isSilent ? WorkerSummary.SILENT : hasLeft ? WorkerSummary.LEFT : WorkerSummary.UNKNOWN;
+        String says = switch (cause) {
             case WorkerSummary.LEFT -> "It has shut down and left the grid.";
             case WorkerSummary.SILENT -> "It fell silent: it was killed, or its machine or network has failed.";
-            default -> "It is no longer registered.";
+            default -> "It is no longer registered. The console has not seen whether it stopped or failed.";
         };
-        String cause = its.end.isEmpty() ? WorkerSummary.UNKNOWN : its.end;
         return its.worker.summary(WorkerSummary.GONE, cause, says, 0, Math.max(0, now - its.seenAt));
     }
 }

@@ -76,7 +76,10 @@ class JobExplainerTest {
         }
         var session = new Answer.Client(WORKER_SESSION, "worker 17 elm", "", isWorkerConnected, LONG, 1, 0, 0);
         return new SpaceJobs(
-                name, List.of(jobs), new TaskLeases(leases, true), new SpaceSessions(List.of(session), true, 0));
+                name,
+                List.of(jobs),
+                new TaskLeases(leases, true),
+                new SpaceSessions(UUID.randomUUID(), List.of(session), true, 0));
     }
 
     /** Returns the first job, while the others run in the same space. */
@@ -194,7 +197,7 @@ class JobExplainerTest {
                 "farm",
                 List.of(job("render", "ada", 0, 0, stalledMillis)),
                 new TaskLeases(List.of(), true),
-                new SpaceSessions(List.of(), true, 0));
+                new SpaceSessions(UUID.randomUUID(), List.of(), true, 0));
         List<SpaceJobs> grid = new ArrayList<>(List.of(others));
         grid.add(own);
         return own.summaries(List.of(worker()), grid).get(0).verdict();

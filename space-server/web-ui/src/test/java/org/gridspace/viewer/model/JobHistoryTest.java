@@ -3,6 +3,7 @@ package org.gridspace.viewer.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.UUID;
 import org.gridspace.insight.Answer;
 import org.gridspace.viewer.timeline.WorkCounts;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class JobHistoryTest {
 
     private boolean isGoneWith(Answer.Client... clients) {
         now += 1_000;
-        var sessions = new SpaceSessions(List.of(clients), true, now);
+        var sessions = new SpaceSessions(UUID.randomUUID(), List.of(clients), true, now);
         history.record(now, status(0), true, false, sessions.of(SpaceSessions.Process.of(MASTER)));
         return history.isMasterGone();
     }
