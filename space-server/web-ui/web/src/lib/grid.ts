@@ -53,8 +53,9 @@ export interface GridWorker {
   id: string;
   machine: string;
   address: string;
+  process: string;
   owner: string;
-  state: 'working' | 'idle' | 'paused' | 'gone';
+  state: 'working' | 'idle' | 'paused' | 'gone' | 'unknown';
   cause: string;
   says: string;
   slots: number;
@@ -63,6 +64,7 @@ export interface GridWorker {
   missing: string;
   acceptsAll: boolean;
   labels: string[];
+  load?: { cpuPercent: number; cores: number; usedBytes: number; memoryBytes: number } | null;
   goneMillis: number;
 }
 

@@ -75,6 +75,12 @@ const moments: Intl.DateTimeFormat = new Intl.DateTimeFormat('en-GB', {
   second: '2-digit',
 });
 
+/** Returns how far a space's clock, which stops while its host is frozen, is behind. Small differences are only delays. */
+export function lagOf(spaceNow: number): number {
+  const lag: number = Date.now() - spaceNow;
+  return lag < 5000 ? 0 : lag;
+}
+
 export function moment(millis: number): string {
   return moments.format(new Date(millis));
 }

@@ -4,7 +4,7 @@
   import { command } from '../lib/commands.svelte';
   import { address, addressOfAlert } from '../lib/place.svelte';
   import type { Overview, Point } from '../lib/types';
-  import { bytes, count, counted, rate, time } from '../lib/words';
+  import { bytes, count, counted, lagOf, rate, time } from '../lib/words';
   import Alert from '../parts/Alert.svelte';
   import Chart from '../parts/Chart.svelte';
   import Previews from '../parts/Previews.svelte';
@@ -118,7 +118,7 @@
     <div class="two">
       <section class="card">
         <header><h2>Operations per second</h2></header>
-        <Chart {points} />
+        <Chart {points} lag={lagOf(frame.now + frame.awayMillis)} />
       </section>
       <section class="card">
         <header>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Grid, GridWorker } from '../lib/grid';
-  import { time } from '../lib/words';
+  import { bytes, counted, time } from '../lib/words';
   import Alert from '../parts/Alert.svelte';
   import Shares from '../parts/Shares.svelte';
   import Slots from '../parts/Slots.svelte';
@@ -10,8 +10,8 @@
   let problems = $derived(grid.problems.filter((problem) => problem.to === 'workers'));
 
   function levelOf(worker: GridWorker): string {
-    const levels = { working: 'ok', idle: '', paused: 'warn', gone: worker.cause === 'left' ? '' : 'bad' };
-    return levels[worker.state];
+    const levels: Partial<Record<GridWorker['state'], string>> = { working: 'ok', paused: 'warn' };
+    return worker.cause === 'silent' ? 'bad' : (levels[worker.state] ?? '');
   }
 </script>
 
@@ -31,7 +31,9 @@
       <table>
         <thead>
           <tr>
-            <th>Machine</th><th class="wide">Owner</th><th>Busy slots</th><th class="wide">Sandbox</th><th>State</th>
+            <th>Machine</th><th class="wide">Owner</th><th>Busy slots</th><th>Processor</th><th class="wide">
+              Memory
+            </th><th class="wide">Sandbox</th><th>State</th>
           </tr>
         </thead>
         <tbody>
@@ -40,7 +42,7 @@
               <td>
                 <b>{worker.machine}</b>
                 {#each worker.labels as label, place (place)}<span class="tag accent">{label}</span>{/each}
-                <small>{worker.address}</small>
+                <small>{worker.address}{worker.process && `, process ${worker.process}`}</small>
               </td>
               <td class="wide">
                 {worker.owner || '–'}
@@ -52,6 +54,16 @@
                   {worker.busy < 0 || worker.state === 'gone' ? '–' : worker.busy} of {worker.slots}
                 </small>
               </td>
+              {#if worker.load}
+                <td class="num figure">
+                  {worker.load.cpuPercent} %<small>of {counted(worker.load.cores, 'core')}</small>
+                </td>
+                <td class="num figure wide">
+                  {bytes(worker.load.usedBytes)}<small>of {bytes(worker.load.memoryBytes)}</small>
+                </td>
+              {:else}
+                <td>–</td><td class="wide">–</td>
+              {/if}
               <td class="wide">
                 <span class="tag" class:warn={worker.missing !== ''}>{worker.sandbox || 'unknown'}</span>
                 {#if worker.missing}<small>missing: {worker.missing}</small>{/if}
@@ -60,13 +72,16 @@
                 <span class="tag {levelOf(worker)}">
                   {worker.state}{worker.goneMillis >= 0 ? ` for ${time(worker.goneMillis)}` : ''}
                 </span>
+                {#if worker.state === 'unknown'}<small>The console cannot see all tasks of the grid.</small>{/if}
                 {#if worker.says}<small>{worker.says}</small>{/if}
               </td>
             </tr>
           {/each}
         </tbody>
       </table>
-      <p class="note">A worker that has gone stays in this list for {time(grid.goneKeptMillis)}.</p>
+      <p class="note">
+        A worker that has gone stays in this list for {time(grid.goneKeptMillis)}, or until it is restarted.
+      </p>
     </section>
   {/if}
   <Shares now={grid.now} />
@@ -79,6 +94,9 @@
   td {
     max-width: 320px;
     overflow-wrap: anywhere;
+  }
+  .figure {
+    white-space: nowrap;
   }
   .accent {
     margin-left: 4px;

@@ -6,7 +6,7 @@
   import type { Point } from '../lib/types';
   import { short } from '../lib/words';
 
-  let { points }: { points: Point[] } = $props();
+  let { points, lag }: { points: Point[]; lag: number } = $props();
 
   let holder: HTMLElement | undefined = $state();
   let plot: uPlot | null = null;
@@ -26,7 +26,7 @@
 
   function data(): uPlot.AlignedData {
     return [
-      points.map((p) => p.at / 1000),
+      points.map((p) => (p.at + lag) / 1000),
       ...series.map(({ name }) => points.map((p) => p[name])),
     ] as uPlot.AlignedData;
   }

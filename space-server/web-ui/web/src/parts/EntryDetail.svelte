@@ -2,7 +2,7 @@
   import { get, of, post } from '../lib/api';
   import { closedByEscape } from '../lib/keys';
   import type { Line, Listing, Shown } from '../lib/types';
-  import { bytes, moment, time } from '../lib/words';
+  import { bytes, lagOf, moment, time } from '../lib/words';
   import Ask from './Ask.svelte';
   import Hold from './Hold.svelte';
   import Icon from './Icon.svelte';
@@ -18,6 +18,7 @@
     close: () => void;
   }
   let { space, entry, now, unlocked, found, close }: Props = $props();
+  const lag: number = $derived(lagOf(now));
 
   let listing = $state.raw<Listing | null>(null);
   let problem: string = $state('');
@@ -126,7 +127,7 @@
           <b>Written</b>
           <span class="dim">
             {line.written
-              ? `${moment(line.written)}, ${time(Math.max(0, now - line.written))} ago`
+              ? `${moment(line.written + lag)}, ${time(Math.max(0, now - line.written))} ago`
               : 'before this host started'}
           </span>
         </span>

@@ -72,7 +72,17 @@ class JobPagesIT {
         output.first = 0L;
         output.text = "3 00000000 printed" + MARKUP + "\n4 00000000 second line\n";
         write(output);
-        var worker = GridWorker.of("elm:17", Map.of("slots", "4", "sandbox", "jvm", "missing", "tool" + MARKUP));
+        var worker = GridWorker.of(
+                "elm:17",
+                Map.of(
+                        "slots",
+                        "4",
+                        "sandbox",
+                        "jvm",
+                        "missing",
+                        "tool" + MARKUP,
+                        "load",
+                        "35% of 8 cores, 5200/16000 MB"));
         console = startConsole(new ServedSpace(space, List.of(), List.of(worker)));
     }
 
@@ -237,6 +247,9 @@ class JobPagesIT {
         assertThat(browser.driver().findElements(By.tagName("img"))).isEmpty();
         browser.await(".nav", "Workers").click();
         browser.await(".worker", "tool" + MARKUP);
+        assertThat(browser.await(".worker", "35 %").getText())
+                .contains("8 cores", "5.2 GB", "16 GB")
+                .doesNotContain(":17");
         assertThat(browser.driver().findElements(By.tagName("img"))).isEmpty();
     }
 
