@@ -22,6 +22,7 @@ public record TimelineAdvisor(JobTimelines timelines) implements JobAdvisor {
                 job.job(),
                 job.name(),
                 job.isOpen(),
+                job.sinceMillis(),
                 job.forMillis(),
                 job.submitted(),
                 job.returned(),

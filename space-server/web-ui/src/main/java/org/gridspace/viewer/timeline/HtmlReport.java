@@ -24,9 +24,11 @@ final class HtmlReport {
             <title>{}: Gridspace job report</title>
             <style>
             :root { color-scheme: light dark; --bg: #f7f7f5; --panel: #fff; --sunk: #f1f1ee; --line: #e6e6e1;
-              --text: #17191c; --dim: #555a62; --run: #4a6cf0; --failed: #e0474f }
+              --text: #17191c; --dim: #555a62; --gray: #8d96a3; --c1: #4a6cf0; --c2: #0e9c8a; --c4: #b24fa0;
+              --red: #e0474f; --pale: #b4c2f8; --line2: #d7d7d0 }
             @media (prefers-color-scheme: dark) { :root { --bg: #0d0f12; --panel: #14171b; --sunk: #0f1215;
-              --line: #313841; --text: #e9ebee; --dim: #9aa2ad; --run: #6d8bff; --failed: #ff6a70 } }
+              --line: #313841; --text: #e9ebee; --dim: #9aa2ad; --gray: #717b89; --c1: #6d8bff; --c2: #2fbfa9;
+              --c4: #d777c5; --red: #ff6a70; --pale: #3b4a86; --line2: #313841 } }
             body { max-width: 1080px; margin: auto; padding: 16px; background: var(--bg); color: var(--text);
               font: 14px/1.45 system-ui, sans-serif; overflow-wrap: anywhere }
             section { margin: 12px 0; padding: 4px 16px 12px; background: var(--panel); border: 1px solid var(--line);
@@ -40,9 +42,9 @@ final class HtmlReport {
             text { fill: var(--dim); font-size: 11px } rect { fill: var(--c) } path { stroke: var(--c) }
             .legend span { margin-right: 12px; white-space: nowrap }
             i { display: inline-block; width: 10px; height: 10px; margin-right: 4px; background: var(--c) }
-            .idle { --c: var(--sunk) } .start { --c: #9b6bd6 } .fetch { --c: #0e9c8a } .run { --c: var(--run) }
-            .upload { --c: #d98a12 } .failed { --c: var(--failed) } .running { --c: #7fb2e5 }
-            .lost { --c: var(--text) } .withdrawn { --c: #8b939f }
+            .idle { --c: var(--sunk) } .start { --c: var(--gray) } .fetch { --c: var(--c2) } .run { --c: var(--c1) }
+            .upload { --c: var(--c4) } .failed, .lost { --c: var(--red) } .running { --c: var(--pale) }
+            .withdrawn { --c: var(--line2) }
             </style>
             <main>
             <h1>{}</h1>
@@ -60,7 +62,7 @@ final class HtmlReport {
             FailureList failures,
             OutputTail output) {
         var report = new HtmlReport();
-        report.heading(job, stream.originMillis());
+        report.heading(job);
         statements.forEach(report::statement);
         report.counts(job);
         report.stream(stream);
@@ -70,11 +72,11 @@ final class HtmlReport {
         return report.html.add("</main>\n</html>\n").toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private void heading(JobFacts job, long originMillis) {
+    private void heading(JobFacts job) {
         String name = job.name().isBlank() ? "Job" : job.name();
         html.add(HEAD, name, name).add("<p class=note>Gridspace job {}", job.job());
-        if (originMillis > 0) {
-            html.add(", started at {}", Instant.ofEpochMilli(originMillis).truncatedTo(ChronoUnit.SECONDS));
+        if (job.sinceMillis() > 0) {
+            html.add(", started at {}", Instant.ofEpochMilli(job.sinceMillis()).truncatedTo(ChronoUnit.SECONDS));
         }
         html.add(".{}</p>\n", job.isOpen() ? " The job was still running when this report was made." : "");
     }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param job the job ID
  * @param name the display name
  * @param isOpen whether the job may still have work to do
+ * @param sinceMillis when the job started, by its master's clock. A space's clock is late after its host was frozen
  * @param forMillis how long the job has run
  * @param submitted the number of submitted tasks
  * @param returned the number of tasks that returned a result
@@ -21,6 +22,7 @@ public record JobFacts(
         UUID job,
         String name,
         boolean isOpen,
+        long sinceMillis,
         long forMillis,
         int submitted,
         int returned,

@@ -23,16 +23,15 @@ final class ReportCharts {
 
     /** The style classes: first the phases of attempts that have returned, then the other outcomes. */
     private static final List<String> KINDS =
-            List.of("start", "fetch", "run", "upload", "failed", "running", "lost", "withdrawn");
+            List.of("start", "fetch", "run", "upload", "failed", "running", "withdrawn");
 
     private static final List<String> LABELS = List.of(
             "process start",
             "fetching",
             "running",
             "uploading",
-            "failed",
+            "failed or lost",
             "unfinished",
-            "lost",
             "given back or cancelled");
 
     private ReportCharts() {}

@@ -9,9 +9,12 @@ import static org.gridspace.viewer.timeline.SimulatedJob.job;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.job.LogEntry;
@@ -227,5 +230,32 @@ class JobTimelinesTest {
                 .filteredOn(event -> event.get("name").asText().equals("process start"))
                 .extracting(event -> event.get("dur").asLong())
                 .containsExactly(1_500_000L, 1_500_000L);
+    }
+
+    private String report() throws Exception {
+        return new String(
+                timelines.report(space, written(job().evenly(10, 50)).facts(), List.of()), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void report_spaceClockDiffers_statesTheStartByTheProgramsClock() throws Exception {
+        assertThat(report()).contains("started at 1970-01-02T00:00:00Z");
+    }
+
+    @Test
+    void report_phases_haveTheColorsOfTheConsole() throws Exception {
+        String html = report();
+        String phases = Files.readString(Path.of("web/src/lib/timings.ts"));
+        assertThat(Pattern.compile("key: '(\\w+)Millis'.*color: '(\\w+)'")
+                        .matcher(phases)
+                        .results())
+                .hasSize(4)
+                .allMatch(phase -> html.contains("." + phase.group(1) + " { --c: var(--" + phase.group(2) + ") }"));
+        String styles = Files.readString(Path.of("web/src/style.css"));
+        assertThat(Pattern.compile("--(gray|c[124]|red|pale|line2): #\\w+")
+                        .matcher(styles)
+                        .results())
+                .hasSize(14)
+                .allMatch(color -> html.contains(color.group()));
     }
 }

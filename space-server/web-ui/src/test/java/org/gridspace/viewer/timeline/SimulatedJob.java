@@ -190,7 +190,8 @@ final class SimulatedJob {
     }
 
     JobFacts facts() {
-        return new JobFacts(id, name, isOpen, endMillis(), tasks + queued, returned, failed, 0, slots, null);
+        return new JobFacts(
+                id, name, isOpen, 86_400_000, endMillis(), tasks + queued, returned, failed, 0, slots, null);
     }
 
     JobDetails details() {
