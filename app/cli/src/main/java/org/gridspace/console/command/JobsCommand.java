@@ -106,26 +106,7 @@ public final class JobsCommand extends BaseCommand {
             out.flush();
             return;
         }
-        boolean hasElements = shown.stream().anyMatch(job -> job.elements() != null);
-        UnaryOperator<String[]> columns = cells -> hasElements ? cells : Arrays.copyOf(cells, cells.length - 1);
-        var table = new Table(columns.apply(new String[] {
-            "JOB", "NAME", "SPACE", "STATE", "DONE", "RUNNING", "WAITING", "FAILED", "FROM", "PROGRESS"
-        }));
-        for (JobSummary job : shown) {
-            table.add(columns.apply(new String[] {
-                jobs.shortId(job),
-                job.name(),
-                job.space(),
-                state(job),
-                figure(job.returned()),
-                figure(job.running()),
-                figure(job.waiting()),
-                figure(job.failed()),
-                job.client().isEmpty() ? "-" : job.client(),
-                progress(job.elements())
-            }));
-        }
-        table.print(out);
+        table(shown, jobs).print(out);
         for (JobSummary job : shown) {
             JobVerdict verdict = job.verdict();
             if (!job.state().equals(JobSummary.OVER) && !verdict.cause().equals(JobVerdict.RUNNING)) {
@@ -137,6 +118,31 @@ public final class JobsCommand extends BaseCommand {
         out.flush();
     }
 
+    /** The column PROGRESS appears if the other columns do not account for all the work of a job. */
+    static Table table(List<JobSummary> shown, JobListing jobs) {
+        boolean hasProgress =
+                shown.stream().anyMatch(job -> job.elements() != null || job.cancelled() > 0 || abandoned(job) > 0);
+        UnaryOperator<String[]> columns = cells -> hasProgress ? cells : Arrays.copyOf(cells, cells.length - 1);
+        var table = new Table(columns.apply(new String[] {
+            "JOB", "NAME", "SPACE", "STATE", "DONE", "RUNNING", "WAITING", "FAILED", "FROM", "PROGRESS"
+        }));
+        for (JobSummary job : shown) {
+            table.add(columns.apply(new String[] {
+                jobs.shortId(job),
+                job.name(),
+                job.space(),
+                state(job),
+                figure(job.work().returned()),
+                tasks(job, job.running()),
+                tasks(job, job.waiting()),
+                figure(job.work().failed()),
+                job.client().isEmpty() ? "-" : job.client(),
+                progress(job)
+            }));
+        }
+        return table;
+    }
+
     private static String state(JobSummary job) {
         return switch (job.state()) {
             case JobSummary.OPEN -> job.forMillis() < 0 ? "open" : "open " + QuantityFormat.time(job.forMillis());
@@ -145,15 +151,30 @@ public final class JobsCommand extends BaseCommand {
         };
     }
 
-    private static String figure(int count) {
+    private static String figure(long count) {
         return count < 0 ? "-" : QuantityFormat.count(count);
     }
 
-    private static String progress(@Nullable WorkCounts elements) {
-        if (elements == null) {
-            return "-";
-        }
-        return elements.ofAll(elements.returned())
-                + (elements.failed() == 0 ? "" : ", " + QuantityFormat.count(elements.failed()) + " failed");
+    /** Names the unit if the job's other columns count elements. */
+    private static String tasks(JobSummary job, int count) {
+        return count > 0 && job.elements() != null ? QuantityFormat.count(count, "task", "tasks") : figure(count);
+    }
+
+    private static long abandoned(JobSummary job) {
+        return job.isOpen() || job.submitted() < 0 ? 0 : job.work().unfinished();
+    }
+
+    private static String progress(JobSummary job) {
+        WorkCounts work = job.work();
+        return work.total() < 0
+                ? "-"
+                : work.ofAll(work.returned())
+                        + part(work.failed(), "failed")
+                        + part(work.cancelled(), "cancelled")
+                        + part(abandoned(job), "unfinished");
+    }
+
+    private static String part(long count, String outcome) {
+        return count <= 0 ? "" : ", " + QuantityFormat.count(count) + " " + outcome;
     }
 }

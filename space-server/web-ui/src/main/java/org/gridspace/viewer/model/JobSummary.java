@@ -70,6 +70,13 @@ public record JobSummary(
         notes = List.copyOf(notes);
     }
 
+    /** Returns the progress in the unit of the job's statements. Its counts are -1 until the master has reported. */
+    public WorkCounts work() {
+        return elements != null
+                ? elements
+                : new WorkCounts(WorkCounts.TASKS, submitted, true, returned, failed, cancelled, 0);
+    }
+
     /** Returns how long ago the job started, in milliseconds. */
     public long ageMillis() {
         return Math.max(0, forMillis) + Math.max(0, overMillis);
