@@ -82,7 +82,8 @@ public final class GridSpaceDirectory implements SpaceDirectory {
         try {
             Optional<FoundSpace> found = discovery.awaitSpace(name, limit);
             if (found.isEmpty()) {
-                throw new IOException("the space " + name + " is not registered with a tracker or is not responding");
+                throw new IOException("the space " + name
+                        + " is not registered with a tracker or is not responding; run `gridspace doctor`");
             }
             return SpaceClient.connect(found.get().address(), discovery.identity());
         } catch (InterruptedException e) {

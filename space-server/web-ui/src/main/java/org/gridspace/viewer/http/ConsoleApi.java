@@ -224,7 +224,7 @@ final class ConsoleApi {
     }
 
     static HttpStatusException notFound() {
-        return new HttpStatusException(HttpResponseStatus.NOT_FOUND, "Not found.");
+        return new HttpStatusException(HttpResponseStatus.NOT_FOUND, "Not found. /api/openapi.json lists the routes.");
     }
 
     static JsonNode parse(byte[] body) {
@@ -234,10 +234,10 @@ final class ConsoleApi {
                 throw new HttpStatusException(HttpResponseStatus.BAD_REQUEST, "the request body must be a JSON object");
             }
             return parsed;
-        } catch (JsonProcessingException e) {
-            throw new HttpStatusException(HttpResponseStatus.BAD_REQUEST, "invalid JSON: " + e.getOriginalMessage());
         } catch (IOException e) {
-            throw new HttpStatusException(HttpResponseStatus.BAD_REQUEST, "invalid JSON");
+            String why = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
+            throw new HttpStatusException(
+                    HttpResponseStatus.BAD_REQUEST, "invalid JSON: " + why + "; send one JSON object");
         }
     }
 }

@@ -88,7 +88,8 @@ final class ConsoleAuthenticator {
         if (isEncrypted() && !cameEncrypted) {
             throw forbidden("This console requires HTTPS. Run `gridspace console --link` to get its address.");
         } else if (!hosts.contains(host)) {
-            throw forbidden("The host name in the request does not belong to this console.");
+            throw forbidden(
+                    "The host name in the request does not belong to this console. Open the address that the console printed when it started.");
         }
         requireSameOrigin(request, cameEncrypted);
         if (request.method().equals(HttpMethod.POST)) {
@@ -106,7 +107,8 @@ final class ConsoleAuthenticator {
         String own =
                 (cameEncrypted ? "https://" : "http://") + request.headers().get(HttpHeaderNames.HOST, "");
         if (origin != null && !origin.equals(own)) {
-            throw forbidden("Requests from pages of other sites are not allowed.");
+            throw forbidden(
+                    "Requests from pages of other sites are not allowed. Open the console in a tab of its own.");
         }
     }
 

@@ -119,8 +119,9 @@ final class GridApi {
         return view.jobs().stream()
                 .filter(job -> job.job().toString().equalsIgnoreCase(id))
                 .findFirst()
-                .orElseThrow(
-                        () -> new HttpStatusException(HttpResponseStatus.NOT_FOUND, "There is no job with that ID."));
+                .orElseThrow(() -> new HttpStatusException(
+                        HttpResponseStatus.NOT_FOUND,
+                        "There is no job with that ID. /api/jobs lists the jobs of the last hour."));
     }
 
     private SpacePoller reachable(GridOverview view, JobSummary job) {

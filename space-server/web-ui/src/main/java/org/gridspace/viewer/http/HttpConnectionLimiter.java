@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * users and of guests (users who logged in with a {@link ConsoleLoginLink}). Confined to the event loop.
  */
 final class HttpConnectionLimiter {
-    private static final int MAX_REQUEST_LINE = 4096;
+    static final int MAX_REQUEST_LINE = 4096;
 
     /**
      * Large, because a browser stores up to 180 cookies of 4 kB per host name and sends the cookies of every

@@ -76,12 +76,15 @@ abstract class HttpRequestHandler extends SimpleChannelInboundHandler<Object> {
         if (cause instanceof TooLongHttpHeaderException) {
             return new HttpStatusException(
                     HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
-                    "The request headers are too large. Delete the" + " browser's cookies for this host name.");
+                    "The request headers are too large. Delete the browser's cookies for this host name.");
         } else if (cause instanceof TooLongHttpLineException) {
-            return new HttpStatusException(HttpResponseStatus.REQUEST_URI_TOO_LONG, "The URL is too long.");
+            return new HttpStatusException(
+                    HttpResponseStatus.REQUEST_URI_TOO_LONG,
+                    "The URL is too long. The limit is " + HttpConnectionLimiter.MAX_REQUEST_LINE + " bytes.");
         } else if (cause instanceof TooLongHttpContentException) {
             return new HttpStatusException(
-                    HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "The request body is too large.");
+                    HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+                    "The request body is too large. Log in, or write large values from a program.");
         }
         return new HttpStatusException(HttpResponseStatus.BAD_REQUEST, "The request is not valid HTTP.");
     }
@@ -90,7 +93,8 @@ abstract class HttpRequestHandler extends SimpleChannelInboundHandler<Object> {
         try {
             return address.path();
         } catch (IllegalArgumentException e) {
-            throw new HttpStatusException(HttpResponseStatus.BAD_REQUEST, "The URL is malformed.");
+            throw new HttpStatusException(
+                    HttpResponseStatus.BAD_REQUEST, "The URL is malformed. Write a percent sign as %25.");
         }
     }
 

@@ -15,7 +15,9 @@ final class HttpStatusException extends RuntimeException {
 
     /** Returns the exception for a space that cannot be reached. */
     static HttpStatusException spaceUnavailable() {
-        return new HttpStatusException(HttpResponseStatus.SERVICE_UNAVAILABLE, "The space is not responding.");
+        return new HttpStatusException(
+                HttpResponseStatus.SERVICE_UNAVAILABLE,
+                "The space is not responding. Try again, or run `gridspace doctor`.");
     }
 
     HttpResponseStatus status() {

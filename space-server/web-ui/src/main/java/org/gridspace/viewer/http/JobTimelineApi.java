@@ -94,7 +94,8 @@ final class JobTimelineApi {
                     .findFirst()
                     .map(parser);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("The parameter " + name + " is not a valid number.", e);
+            throw new IllegalArgumentException(
+                    "The parameter " + name + " is not a valid number. /api/openapi.json gives its type and range.", e);
         }
     }
 }

@@ -147,7 +147,8 @@ final class LiveViewPublisher implements AutoCloseable {
             return known;
         }
         if (!spaceDirectory.names().contains(name)) {
-            throw new HttpStatusException(HttpResponseStatus.NOT_FOUND, "There is no space with that name.");
+            throw new HttpStatusException(
+                    HttpResponseStatus.NOT_FOUND, "There is no space with that name. The first page lists the spaces.");
         }
         return seen.computeIfAbsent(name, fresh -> {
             var made = new WatchedSpace(fresh);

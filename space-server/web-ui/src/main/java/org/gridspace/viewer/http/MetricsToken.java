@@ -42,7 +42,8 @@ public record MetricsToken(Path file) {
 
     private String read() {
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException("file not found: " + file);
+            throw new IllegalArgumentException(
+                    "file not found: " + file + "; create it with the output of `openssl rand -hex 16`");
         }
         try (InputStream in = Files.newInputStream(file)) {
             String text = TextFileDecoder.toText(in.readNBytes(MAX_FILE_BYTES)).strip();

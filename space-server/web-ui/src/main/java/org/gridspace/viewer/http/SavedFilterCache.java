@@ -27,7 +27,9 @@ final class SavedFilterCache {
     /** Saves a filter and returns its name. Equal filters get the same name. */
     synchronized String save(JsonNode filter) {
         if (filter.toString().length() > MAX_CHARS) {
-            throw new HttpStatusException(HttpResponseStatus.BAD_REQUEST, "This filter is too long to be saved.");
+            throw new HttpStatusException(
+                    HttpResponseStatus.BAD_REQUEST,
+                    "This filter is too long to be saved. The limit is " + MAX_CHARS + " characters.");
         }
         for (Map.Entry<String, JsonNode> each : filters.entrySet()) {
             if (each.getValue().equals(filter)) {
@@ -45,7 +47,7 @@ final class SavedFilterCache {
         if (filter == null) {
             throw new HttpStatusException(
                     HttpResponseStatus.NOT_FOUND,
-                    "This saved filter is no longer available. The console may have been restarted.");
+                    "This saved filter is no longer available. The console may have been restarted. Enter the filter again.");
         }
         return filter;
     }

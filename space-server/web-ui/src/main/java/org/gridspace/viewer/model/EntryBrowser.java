@@ -3,7 +3,6 @@ package org.gridspace.viewer.model;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -198,14 +197,18 @@ public final class EntryBrowser {
     }
 
     private static Filter.Test test(FieldCondition typed, List<EntryType> types) {
-        var comparison = Filter.Comparison.valueOf(
-                typed.comparison().strip().replace(' ', '_').toUpperCase(Locale.ROOT));
+        String wanted = typed.comparison().strip().replace(' ', '_');
+        Filter.Comparison comparison = Arrays.stream(Filter.Comparison.values())
+                .filter(each -> each.name().equalsIgnoreCase(wanted))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the comparison must be is, is not, less, at most, greater, at least or starts with"));
         String type = typed.type().isEmpty() ? declared(typed.field(), types) : typed.type();
         byte[] value = FieldValueTextConverter.parse(type, typed.value());
         if (comparison == Filter.Comparison.STARTS_WITH) {
             if (!FieldValueTextConverter.typeName(value).equals(Optional.of("string"))) {
-                throw new IllegalArgumentException(
-                        "'starts with' requires a string, but " + typed.field() + " is of type " + type);
+                throw new IllegalArgumentException("'starts with' requires a string, but " + typed.field()
+                        + " is of type " + type + "; choose another comparison");
             }
             value = Arrays.copyOf(value, value.length - 1); // remove the string terminator
         }

@@ -61,6 +61,6 @@ public record FullFieldValue(String name, byte[] value) {
     }
 
     private static NoSuchElementException entryNotFound(long entry) {
-        return new NoSuchElementException("Entry #" + entry + " no longer exists.");
+        return new NoSuchElementException("Entry #" + entry + " no longer exists: it was taken, or its lease expired.");
     }
 }

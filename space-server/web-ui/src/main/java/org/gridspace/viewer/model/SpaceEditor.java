@@ -71,7 +71,8 @@ public final class SpaceEditor {
                                 .containsAll(values.keySet()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("The space does not know a class " + className
-                        + " with the fields " + String.join(", ", values.keySet()) + "."));
+                        + " with the fields " + String.join(", ", values.keySet())
+                        + ". Check the names on the Entries page; a program must write the first entry of a class."));
         permission.requireToChange(type);
         List<EntryType.Field> fields = type.fields();
         byte[] @Nullable [] packed = new byte[fields.size()][];
@@ -93,9 +94,14 @@ public final class SpaceEditor {
         Row.Hold hold = changeableEntry(entry).hold();
         if (hold.keeping() != Row.Keeping.FREE) {
             String who = sight.clientName(hold.client());
+            String remedy = switch (hold.keeping()) {
+                case TOKEN -> "It disappears when the owner releases the lock.";
+                case UNCONFIRMED -> "Try again when that client's session has expired.";
+                case FREE, WRITTEN, TAKEN, READ -> "Wait for the transaction to end, or abort it.";
+            };
             throw new IllegalArgumentException(
                     "Entry #" + entry + " cannot be taken because it is held" + (who.isEmpty() ? "" : " by " + who)
-                            + " (" + hold.keeping().name().toLowerCase(Locale.ROOT) + ").");
+                            + " (" + hold.keeping().name().toLowerCase(Locale.ROOT) + "). " + remedy);
         }
         try {
             sight.space().onlooker().leaseOf(entry).cancel();
@@ -134,7 +140,7 @@ public final class SpaceEditor {
     public void cancelJob(JobSummary job) throws Exception {
         permission.require(Right.ADMINISTER);
         if (!job.isOpen()) {
-            throw new IllegalArgumentException("The job has already ended.");
+            throw new IllegalArgumentException("The job has already ended, so there is nothing to cancel.");
         }
         try {
             JobCanceller.cancel(sight.proxy().typed(), job, MASTER_TIMEOUT);
@@ -158,7 +164,7 @@ public final class SpaceEditor {
                         each.transaction() == transaction && !each.entries().isEmpty());
         if (goesOn) {
             throw new IllegalArgumentException("This transaction has been prepared for an external transaction"
-                    + " manager, so only that manager can commit or abort it.");
+                    + " manager, so only that manager can commit or abort it. Start the manager if it is down.");
         }
     }
 
@@ -168,14 +174,16 @@ public final class SpaceEditor {
             SpacePoller.get(sight.space().onlooker().cutShort(waits, number));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RequestRefused && RequestRefused.denialOf(e) == null) {
-                throw new IllegalArgumentException("The request or transaction has already ended.", e);
+                throw new IllegalArgumentException(
+                        "The request or transaction has already ended, so there is nothing to do.", e);
             }
             throw e;
         }
     }
 
     private static IllegalArgumentException entryNotFound(long entry) {
-        return new IllegalArgumentException("Entry #" + entry + " no longer exists.");
+        return new IllegalArgumentException(
+                "Entry #" + entry + " no longer exists: it was taken, or its lease expired.");
     }
 
     /** A change to a space that may fail. */

@@ -136,7 +136,8 @@ final class TimelineReader {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            throw new GridUnavailable("The space " + space.address().name() + " is not responding", e);
+            throw new GridUnavailable(
+                    "The space " + space.address().name() + " is not responding; run `gridspace doctor`", e);
         }
     }
 }

@@ -202,6 +202,7 @@ class ConsoleServerTest {
         assertThat(found.at("/fields/0/declared").asText()).isEqualTo("byte[]");
         client.take(new Picture(), 0).future().get(30, TimeUnit.SECONDS);
         assertThat(get(entry + "/0/content")).startsWith("HTTP/1.1 404").contains("no longer exists");
+        assertThat(get("/api/nothing")).startsWith("HTTP/1.1 404").contains("/api/openapi.json");
     }
 
     @Test
@@ -231,7 +232,7 @@ class ConsoleServerTest {
                         "Content-Length: " + (13 << 20),
                         "\r\n"))
                 .startsWith("HTTP/1.1 413")
-                .contains("request body is too large");
+                .contains("request body is too large", "from a program");
     }
 
     @Test
