@@ -55,10 +55,10 @@
                 </small>
               </td>
               {#if worker.load}
-                <td class="num figure">
+                <td class="num load">
                   {worker.load.cpuPercent} %<small>of {counted(worker.load.cores, 'core')}</small>
                 </td>
-                <td class="num figure wide">
+                <td class="num load wide">
                   {bytes(worker.load.usedBytes)}<small>of {bytes(worker.load.memoryBytes)}</small>
                 </td>
               {:else}
@@ -95,7 +95,7 @@
     max-width: 320px;
     overflow-wrap: anywhere;
   }
-  .figure {
+  .load {
     white-space: nowrap;
   }
   .accent {
