@@ -42,7 +42,7 @@
               <td>
                 <b>{worker.machine}</b>
                 {#each worker.labels as label, place (place)}<span class="tag accent">{label}</span>{/each}
-                <small>{worker.address}{worker.process && `, process ${worker.process}`}</small>
+                <small>{worker.address.replace(/:\d+$/, '')}{worker.process && `, process ${worker.process}`}</small>
               </td>
               <td class="wide">
                 {worker.owner || '–'}

@@ -1,6 +1,5 @@
 package org.gridspace.grid;
 
-import org.gridspace.grid.result.FailureLocation;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -10,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.gridspace.grid.result.FailureLocation;
 import org.gridspace.grid.state.ElementCounters;
 import org.gridspace.grid.state.TaskCounters;
 import org.gridspace.grid.upload.UploadMonitor;

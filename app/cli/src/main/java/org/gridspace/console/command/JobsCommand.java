@@ -132,10 +132,10 @@ public final class JobsCommand extends BaseCommand {
                 job.name(),
                 job.space(),
                 state(job),
-                figure(job.work().returned()),
-                tasks(job, job.running()),
-                tasks(job, job.waiting()),
-                figure(job.work().failed()),
+                figure(job.returned()),
+                figure(job.running()),
+                figure(job.waiting()),
+                figure(job.failed()),
                 job.client().isEmpty() ? "-" : job.client(),
                 progress(job)
             }));
@@ -153,11 +153,6 @@ public final class JobsCommand extends BaseCommand {
 
     private static String figure(long count) {
         return count < 0 ? "-" : QuantityFormat.count(count);
-    }
-
-    /** Names the unit if the job's other columns count elements. */
-    private static String tasks(JobSummary job, int count) {
-        return count > 0 && job.elements() != null ? QuantityFormat.count(count, "task", "tasks") : figure(count);
     }
 
     private static long abandoned(JobSummary job) {

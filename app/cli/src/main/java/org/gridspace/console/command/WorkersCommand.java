@@ -54,7 +54,7 @@ public final class WorkersCommand extends BaseCommand {
 
     private void print(List<WorkerSummary> workers) {
         var table =
-                new Table("WORKER", "MACHINE", "OWNER", "STATE", "BUSY", "SLOTS", "CPU", "MEMORY", "SANDBOX", "LABELS");
+                new Table("WORKER", "MACHINE", "OWNER", "STATE", "BUSY", "SLOTS", "SANDBOX", "LABELS", "CPU", "MEMORY");
         for (WorkerSummary worker : workers) {
             WorkerSummary.Load load = worker.load();
             table.add(
@@ -64,10 +64,10 @@ public final class WorkersCommand extends BaseCommand {
                     worker.state(),
                     worker.busy() < 0 ? "-" : Integer.toString(worker.busy()),
                     Integer.toString(worker.slots()),
-                    load == null ? "-" : load.cpuPercent() + "%",
-                    load == null ? "-" : 100 * load.usedBytes() / load.memoryBytes() + "%",
                     worker.sandbox(),
-                    worker.labels().isEmpty() ? "-" : String.join(",", worker.labels()));
+                    worker.labels().isEmpty() ? "-" : String.join(",", worker.labels()),
+                    load == null ? "-" : load.cpuPercent() + "%",
+                    load == null ? "-" : 100 * load.usedBytes() / load.memoryBytes() + "%");
         }
         table.print(out());
         for (WorkerSummary worker : workers) {

@@ -61,9 +61,9 @@ class JobsCommandTest {
     }
 
     @Test
-    void table_mapping_countsElementsInTheColumnsAndInTheText() {
+    void table_mapping_countsTasksInTheColumnsAndElementsInTheText() {
         var elements = new WorkCounts(WorkCounts.ELEMENTS, 900, true, 800, 1, 9, 0);
         assertThat(row(JobSummary.OPEN, 70, 2, 0, elements))
-                .containsExactly("800", "2 tasks", "0", "1", "pike", "800 of 900 elements, 1 failed, 9 cancelled");
+                .containsExactly("70", "2", "0", "0", "pike", "800 of 900 elements, 1 failed, 9 cancelled");
     }
 }

@@ -17,7 +17,6 @@ import org.gridspace.grid.state.TrustedWorkers;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.heap.HeapFailure;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the results of a job's tasks, after showing their output and fetching their shared objects. Thread-safe. */
 public final class JobOutcomes implements JobTasks.Outcomes {

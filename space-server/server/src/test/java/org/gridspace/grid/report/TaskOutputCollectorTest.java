@@ -1,22 +1,22 @@
 package org.gridspace.grid.report;
 
-import org.gridspace.job.JobTrust;
-import org.gridspace.job.Scheduling;
-import org.gridspace.job.SandboxDemand;
-import org.gridspace.grid.state.JobSettings;
-import java.util.function.Consumer;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.gridspace.client.LockSessions;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.grid.state.JobSettings;
+import org.gridspace.job.JobTrust;
 import org.gridspace.job.OutputEntry;
+import org.gridspace.job.SandboxDemand;
+import org.gridspace.job.Scheduling;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -25,9 +25,20 @@ import org.junit.jupiter.api.Test;
 class TaskOutputCollectorTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private static final JobSettings SHOWING = new JobSettings(Map.of(), SandboxDemand.PROCESS, PATIENCE, Map.of(), true, true, Scheduling.STANDARD, JobTrust.STANDARD, false, Map.of(), null);
+    private static final JobSettings SHOWING = new JobSettings(
+            Map.of(),
+            SandboxDemand.PROCESS,
+            PATIENCE,
+            Map.of(),
+            true,
+            true,
+            Scheduling.STANDARD,
+            JobTrust.STANDARD,
+            false,
+            Map.of(),
+            null);
 
-private final UUID job = UUID.randomUUID();
+    private final UUID job = UUID.randomUUID();
     private final List<String> shown = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> thawed = new CompletableFuture<>();
 
@@ -46,15 +57,10 @@ private final UUID job = UUID.randomUUID();
                 LockSessions program = LockSessions.mute(server.address())) {
             Consumer<String> screen = text -> {
                 text.lines().forEach(shown::add);
-                thawed.join(); };
+                thawed.join();
+            };
             var collector = new TaskOutputCollector(
-                    program.client(),
-                    job,
-                    "job",
-                    SHOWING,
-                    number -> null,
-                    screen,
-                    new JobLogWriter(null, job, 0));
+                    program.client(), job, "job", SHOWING, number -> null, screen, new JobLogWriter(null, job, 0));
             collector.start();
             program.client().readIfExists(OutputEntry.template(job), 0).future().get(); // follows the collector's takes
             print(worker, "tick\n");

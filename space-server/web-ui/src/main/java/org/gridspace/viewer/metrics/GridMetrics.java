@@ -60,7 +60,8 @@ public final class GridMetrics {
     }
 
     private static void reportWorkers(Scrape scrape, List<WorkerSummary> workers) {
-        for (String state : List.of(WorkerSummary.WORKING, WorkerSummary.IDLE, WorkerSummary.PAUSED)) {
+        for (String state :
+                List.of(WorkerSummary.WORKING, WorkerSummary.IDLE, WorkerSummary.PAUSED, WorkerSummary.UNKNOWN)) {
             scrape.set(Metric.WORKERS, count(workers, each -> each.state().equals(state)), state);
         }
         long busy = 0;

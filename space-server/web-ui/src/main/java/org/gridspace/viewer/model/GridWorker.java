@@ -161,7 +161,7 @@ public record GridWorker(
         return new WorkerSummary(
                 id,
                 machine(),
-                host(),
+                address,
                 name(attributes.getOrDefault("pid", "")),
                 ownerName(),
                 state,

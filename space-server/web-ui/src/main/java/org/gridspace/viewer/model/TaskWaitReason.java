@@ -112,7 +112,7 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
             GridWorker first = fit.get(0);
             return bad(
                     forWorker + " with sandbox level " + demand.level() + ", and the grid has none.",
-                    "The worker at " + first.address() + " has sandbox level " + first.level()
+                    "The worker on " + first.machine() + " has sandbox level " + first.level()
                             + (first.missing().isEmpty() ? "." : "; missing on that machine: " + first.missing() + "."),
                     "Install what is missing on a worker's machine, or lower the job's sandbox option.");
         }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the worker's ID, which changes at each start; empty if unknown
  * @param machine the name of its machine or, if the worker reports none, the machine's address
- * @param address its machine's address
+ * @param address its machine's address and its process ID
  * @param process its process ID; empty if unknown
  * @param owner the display name of its owner
  * @param state {@code working}, {@code idle}, {@code paused}, {@code gone}, or {@code unknown} if it is not

@@ -192,7 +192,7 @@ class WorkerRosterTest {
     @Test
     void presentWorker_hasItsAddressProcessAndLoad() {
         after(0, List.of(worker(Map.of(JobNeeds.LOAD, "35% of 8 cores, 5200/16000 MB"))));
-        assertThat(List.of(only().address(), only().process())).containsExactly("10.0.0.1", "17");
+        assertThat(List.of(only().address(), only().process())).containsExactly("10.0.0.1:17", "17");
         assertThat(only().load()).isEqualTo(new WorkerSummary.Load(35, 8, 5_200_000_000L, 16_000_000_000L));
         after(1_000, List.of());
         assertThat(only().load()).isNull();
