@@ -79,7 +79,10 @@ public final class TaskOutputCollector {
      * Identifies the latest entries. If the session expires, as when the program is frozen, the space restores the entries
      * that it has sent in the meantime, although the program still receives them. Guarded by itself.
      */
-    private final Set<Long> taken = new LinkedHashSet<>();
+    private final Set<EntryKey> taken = new LinkedHashSet<>();
+
+    /** The ID alone is not enough, because a space that has lost writes reuses IDs. */
+    private record EntryKey(long id, @Nullable Integer task, int textHash) {}
 
     private final IntFunction<@Nullable TaskFuture<?>> futures;
     private final ThreadPoolExecutor display;
@@ -173,8 +176,7 @@ public final class TaskOutputCollector {
     /** Queues received output for display. Called in the order of the replies. */
     private void arrived(OutputEntry entry, long id, @Nullable TaskFuture<?> future) {
         synchronized (taken) {
-            long key = 31 * id + Objects.hash(entry.number, entry.text); // a space that has lost writes reuses IDs
-            if (!taken.add(key)) {
+            if (!taken.add(new EntryKey(id, entry.number, Objects.hashCode(entry.text)))) {
                 return;
             } else if (taken.size() > MAX_REMEMBERED) {
                 taken.remove(taken.iterator().next());

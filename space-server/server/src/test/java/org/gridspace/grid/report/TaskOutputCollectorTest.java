@@ -42,8 +42,8 @@ class TaskOutputCollectorTest {
     private final List<String> shown = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> thawed = new CompletableFuture<>();
 
-    private void print(SpaceClient worker, String text) throws Exception {
-        OutputEntry entry = OutputEntry.template(job, 0);
+    private void print(SpaceClient worker, int task, String text) throws Exception {
+        OutputEntry entry = OutputEntry.template(job, task);
         entry.worker = "w";
         entry.text = text;
         worker.write(entry, 2 * PATIENCE.toMillis()).get();
@@ -63,7 +63,7 @@ class TaskOutputCollectorTest {
                     program.client(), job, "job", SHOWING, number -> null, screen, new JobLogWriter(null, job, 0));
             collector.start();
             program.client().readIfExists(OutputEntry.template(job), 0).future().get(); // follows the collector's takes
-            print(worker, "tick\n");
+            print(worker, 0, "tick\n");
             await().atMost(PATIENCE).until(() -> !shown.isEmpty());
             assertThat(worker.read(OutputEntry.template(job), PATIENCE.toMillis())
                             .future()
@@ -71,8 +71,8 @@ class TaskOutputCollectorTest {
                     .as("the entry, after the program's session has expired")
                     .isPresent();
 
-            print(worker, "tick\n");
-            print(worker, "end\n");
+            print(worker, 0, "tick\n");
+            print(worker, 0, "end\n");
             thawed.complete(true);
 
             await().atMost(PATIENCE).until(() -> shown.contains("[job 0 @w] end"));
@@ -80,6 +80,35 @@ class TaskOutputCollectorTest {
             assertThat(shown).containsExactly("[job 0 @w] tick", "[job 0 @w] tick", "[job 0 @w] end");
         } finally {
             thawed.complete(true);
+        }
+    }
+
+    @Test
+    void output_equalLinesOfSeveralTasksAndACountdown_areAllShown() throws Exception {
+        var config = new SpaceServerConfig("output", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard());
+        try (SpaceServer server = SpaceServer.start(config);
+                SpaceClient client = SpaceClient.connect(server.address())) {
+            var collector = new TaskOutputCollector(
+                    client,
+                    job,
+                    "job",
+                    SHOWING,
+                    number -> null,
+                    text -> text.lines().forEach(shown::add),
+                    new JobLogWriter(null, job, 0));
+            collector.start();
+
+            for (int task = 5; task > 0; task--) {
+                print(client, task, "done\n");
+            }
+            for (int left = 5; left > 0; left--) {
+                print(client, 0, left + "\n");
+            }
+            print(client, 0, "end\n");
+
+            await().atMost(PATIENCE).until(() -> shown.contains("[job 0 @w] end"));
+            collector.stop();
+            assertThat(shown).hasSize(11);
         }
     }
 }
