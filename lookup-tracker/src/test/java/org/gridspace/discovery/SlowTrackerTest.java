@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -105,6 +107,28 @@ class SlowTrackerTest {
         assertThatThrownBy(() -> GridSearch.open(network, WaitLimit.of(SHORT)))
                 .isInstanceOf(GridUnavailable.class)
                 .hasMessageContaining("no tracker answers at " + silent);
+    }
+
+    @Test
+    void open_trackersMachineIsOffAndAWorkerAnswers_usesThatWorker() throws Exception {
+        GridNetwork network = program(unreachable(), member(Role.WORKER, MemberInfo.WORKER));
+
+        GridSearch search = kept(GridSearch.open(network, new WaitLimit(LONG, SHORT, SHORT)));
+
+        assertThat(network.gossip().informant()).isPresent();
+        assertThatThrownBy(() -> search.space("render")).hasMessageContaining("no tracker answers");
+    }
+
+    /** Returns an address at which connecting times out, because its backlog is full. */
+    private HostPort unreachable() throws IOException {
+        var full = kept(new ServerSocket(0, 1, InetAddress.getByName(GridNetwork.LOOPBACK)));
+        try {
+            while (true) {
+                kept(new Socket()).connect(full.getLocalSocketAddress(), (int) SLOW.toMillis());
+            }
+        } catch (SocketTimeoutException e) {
+            return new HostPort(GridNetwork.LOOPBACK, full.getLocalPort());
+        }
     }
 
     @Test

@@ -354,12 +354,12 @@ public final class Gossip {
 
     /**
      * Returns whether gossip can answer queries. Members that know no space prove nothing if they are lenders, or while
-     * a tracker may only be slow.
+     * a tracker accepts connections and so may only be slow.
      */
     boolean canAnswer(TrackerDiscovery search) {
         return replacesTrackers()
                 && (members().anyMatch(member -> MemberQuery.SPACES.matches(member.info()))
-                        || informant != null && search.awaited() == TrackerStatus.REFUSED);
+                        || informant != null && search.awaited().compareTo(TrackerStatus.SILENT) <= 0);
     }
 
     /** Returns whether this process has just lost its trackers, and waits for them before it contacts other members. */
