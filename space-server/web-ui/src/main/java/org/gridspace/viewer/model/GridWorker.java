@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.DeathCertificate;
@@ -40,6 +41,7 @@ public record GridWorker(
     private static final int MAX_NAME_LENGTH = 64;
     private static final int MAX_TEXT_LENGTH = 500;
     private static final int MAX_LABELS = 64;
+    private static final Pattern NODE = Pattern.compile("-?\\d{1,19} \\d{1,19}");
 
     /** Copies the list. */
     public GridWorker {
@@ -105,7 +107,7 @@ public record GridWorker(
     }
 
     boolean isOfNode() {
-        return attributes.containsKey(JobNeeds.NODE);
+        return NODE.matcher(node()).matches();
     }
 
     /** Returns whether two workers of one machine are known to belong to different nodes. */
@@ -115,7 +117,7 @@ public record GridWorker(
 
     /** Returns whether two workers of one machine belong to the same node, which has started this one later. */
     boolean isLaterOfSameNode(GridWorker other) {
-        return other.isOfNode() && !isOfAnotherNode(other) && node().compareTo(other.node()) > 0;
+        return isOfNode() && other.isOfNode() && !isOfAnotherNode(other) && node().compareTo(other.node()) > 0;
     }
 
     private String node() {

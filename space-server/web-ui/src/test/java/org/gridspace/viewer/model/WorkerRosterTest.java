@@ -175,6 +175,15 @@ class WorkerRosterTest {
     }
 
     @Test
+    void malformedNodeAttribute_hidesNoOtherWorker() {
+        GridWorker first = worker(Map.of(JobNeeds.NODE, "7 1000"));
+        after(0, List.of(first));
+
+        assertThat(after(1_000, List.of(first, worker(Map.of(JobNeeds.NODE, "z", "pid", "18")))))
+                .hasSize(2);
+    }
+
+    @Test
     void newWorker_replacesOnlyOneWorker_andNoneOfAnotherOwner() {
         after(0, List.of(elm.get(0), worker(Map.of("pid", "18"))));
         List<GridWorker> later =
