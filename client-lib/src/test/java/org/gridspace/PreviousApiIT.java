@@ -17,8 +17,12 @@ import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.net.URLClassLoader;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -119,6 +123,27 @@ class PreviousApiIT {
             }
         }
         assertThat(entries).isGreaterThan(8);
+    }
+
+    /** A program may have stored a task's failure, whose causes include exceptions that are not public. */
+    @Test
+    void causesOfFailures_serializedByThePreviousRelease_canBeRead() throws Exception {
+        try (URLClassLoader release = PreviousRelease.classes()) {
+            var refusal = release.loadClass("org.gridspace.grid.ResultRefusedException")
+                    .getDeclaredConstructor(String.class, Throwable.class);
+            var trace = release.loadClass("org.gridspace.grid.RemoteTrace").getDeclaredConstructor(String.class);
+            refusal.setAccessible(true);
+            trace.setAccessible(true);
+            var bytes = new ByteArrayOutputStream();
+            try (var out = new ObjectOutputStream(bytes)) {
+                out.writeObject(refusal.newInstance("was refused", trace.newInstance("java.io.IOException: full\n")));
+            }
+
+            var read = (Throwable) new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
+
+            assertThat(read).hasMessage("was refused");
+            assertThat(read.getCause()).hasToString("java.io.IOException: full");
+        }
     }
 
     @Test

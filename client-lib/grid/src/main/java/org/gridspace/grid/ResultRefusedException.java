@@ -1,0 +1,6 @@
+package org.gridspace.grid;
+
+/** Keeps failures readable that programs of releases up to feature level 4 have serialized. Now in {@code grid.result}. */
+final class ResultRefusedException extends UnreadableResultException {
+    private static final long serialVersionUID = 1L;
+}
