@@ -1,5 +1,6 @@
 package org.gridspace.server.contract;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -375,7 +376,8 @@ public abstract class SpaceContract {
         long start = System.nanoTime();
         assertThat(space().take(new Note("a", 1), null, 300)).isNull();
         assertThat(System.nanoTime() - start).isLessThan(SECONDS.toNanos(20));
-        assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(SECONDS.toNanos(3) / 10);
+        // A space's clock counts whole milliseconds, so the first one may have begun before the call.
+        assertThat(System.nanoTime() - start).isGreaterThan(MILLISECONDS.toNanos(299));
     }
 
     @Test
