@@ -3,7 +3,9 @@ package org.gridspace.parity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.parity.programs.AllPrograms;
+import java.nio.file.Path;
 import java.util.Map;
+import org.gridspace.grid.LocalOptions;
 import org.gridspace.local.EmbeddedGrid;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +16,10 @@ class ProgramsIT {
         Program programs = Program.built(AllPrograms.class);
         Map<String, String> onThreads = programs.onThreads();
         assertThat(onThreads).hasSizeGreaterThan(450);
-        try (EmbeddedGrid grid = EmbeddedGrid.start(1)) {
+        // The tasks of root get a working directory below a private folder only if it is named.
+        LocalOptions options =
+                LocalOptions.builder().workers(1).read(Path.of("")).build();
+        try (EmbeddedGrid grid = EmbeddedGrid.start(options)) {
             Map<String, String> onGrid = programs.onGrid(grid.uri());
             assertThat(new Differences("programs.txt").surprises("", onThreads, onGrid))
                     .isEmpty();

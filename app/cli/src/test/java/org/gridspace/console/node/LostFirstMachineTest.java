@@ -100,6 +100,11 @@ class LostFirstMachineTest {
         return node;
     }
 
+    /** The port opens when the node's space has elected its leader. Until then, the place is only a host. */
+    private static HostPort gossipPortOf(NodeServices node) {
+        return Gossip.peer(await().atMost(PATIENCE).until(node::place, place -> place.contains(":")));
+    }
+
     private TrackerAddress tracker(boolean hasAuthority) throws IOException {
         var config = new TrackerConfig(
                 GridNetwork.LOOPBACK, 0, 0, null, List.of(folder.toString()), false, Identity.of(authority.own()));
@@ -124,7 +129,7 @@ class LostFirstMachineTest {
     @Test
     void console_informedByGossip_namesTheLostTracker() throws Exception {
         joined(0);
-        HostPort node = Gossip.peer(node(settings()).place());
+        HostPort node = gossipPortOf(node(settings()));
         GridMonitor console = console(GridNetwork.loopback(attic, lost).withPeers(List.of(node)));
 
         await().atMost(PATIENCE).untilAsserted(() -> {
@@ -137,8 +142,7 @@ class LostFirstMachineTest {
     @Test
     void console_givenOnlyAPeer_namesTheTrackerThatThePeerHasLost() throws Exception {
         joined(0);
-        GridMonitor console =
-                console(GridNetwork.around(Gossip.peer(node(settings()).place()), false, attic));
+        GridMonitor console = console(GridNetwork.around(gossipPortOf(node(settings())), false, attic));
 
         await().atMost(PATIENCE).until(() -> problems(console.view()).toString().contains("tracker at " + lost));
     }

@@ -201,7 +201,7 @@ class JobInspectorTest {
     void jobThatNobodyServes_saysWhatItWaitsFor() throws Exception {
         write(status(job("render", 3), 3, 0));
         assertThat(lines().get(0).waitsFor()).startsWith("3 tasks are waiting, and the grid has no worker.");
-        assertThat(lines(worker("jvm")).get(0).waitsFor()).contains("sandbox level os", "elm:17 has sandbox level jvm");
+        assertThat(lines(worker("jvm")).get(0).waitsFor()).contains("sandbox level os", "on elm has sandbox level jvm");
     }
 
     @Test

@@ -98,7 +98,7 @@ class TaskWaitAnalyzerTest {
     void weakSandboxes_areNamedWithWhatIsMissing() throws Exception {
         WaitDiagnosis verdict = why(worker("jvm", "all"));
         assertThat(verdict.says()).contains("sandbox level os", "the grid has none");
-        assertThat(verdict.more()).contains("elm:17 has sandbox level jvm", "bubblewrap");
+        assertThat(verdict.more()).contains("on elm has sandbox level jvm", "bubblewrap");
         assertThat(verdict.level()).isEqualTo(WaitDiagnosis.BAD);
     }
 
