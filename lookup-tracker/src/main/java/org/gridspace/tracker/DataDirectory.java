@@ -1,6 +1,7 @@
 package org.gridspace.tracker;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.PrivateFiles;
@@ -24,6 +25,9 @@ final class DataDirectory implements AutoCloseable {
      * @throws IOException if the directory is not writable or is in use
      */
     static DataDirectory open(Path directory) throws IOException {
+        if (Files.isRegularFile(directory)) {
+            throw new IOException(directory + " exists and is not a directory; choose another --data");
+        }
         try {
             PrivateFiles.createDirectory(directory);
             ExclusiveFileLock claim =

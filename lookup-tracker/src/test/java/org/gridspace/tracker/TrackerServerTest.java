@@ -198,6 +198,8 @@ class TrackerServerTest {
         assertThatThrownBy(() -> TrackerServer.start(with(0, 0, file.resolve("tracker"))))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("Cannot write to the data directory");
+        assertThatThrownBy(() -> TrackerServer.start(with(0, 0, file)))
+                .hasMessage(file + " exists and is not a directory; choose another --data");
     }
 
     @Test

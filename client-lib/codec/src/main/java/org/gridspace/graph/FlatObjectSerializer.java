@@ -29,7 +29,8 @@ public final class FlatObjectSerializer {
     private static final byte TAG = 'L';
 
     private static final int VALUE_BYTES = 12;
-    private static final Set<Class<?>> VALUE_TYPES = Set.of(
+
+    static final Set<Class<?>> VALUE_TYPES = Set.of(
             String.class,
             Boolean.class,
             Character.class,

@@ -32,19 +32,10 @@ public final class Immutability {
     private static final int MAX_STEPS = 100_000;
 
     /**
-     * The guards against untrusted data rely on this list. A class whose methods reach files or the network, such as
-     * {@code File} or {@code URL}, does not belong in it.
+     * The value classes besides strings and boxed primitives. The guards against untrusted data rely on this list.
+     * A class whose methods reach files or the network, such as {@code File} or {@code URL}, does not belong in it.
      */
     private static final Set<Class<?>> VALUE_CLASSES = Set.of(
-            String.class,
-            Boolean.class,
-            Character.class,
-            Byte.class,
-            Short.class,
-            Integer.class,
-            Long.class,
-            Float.class,
-            Double.class,
             Class.class,
             BigDecimal.class,
             BigInteger.class,
@@ -70,7 +61,7 @@ public final class Immutability {
 
     /** Returns whether a class is one of the JDK's value classes that count as immutable for every purpose. */
     public static boolean isValueClass(Class<?> type) {
-        return VALUE_CLASSES.contains(type);
+        return FlatObjectSerializer.VALUE_TYPES.contains(type) || VALUE_CLASSES.contains(type);
     }
 
     private static List<Field> state(Class<?> type) {

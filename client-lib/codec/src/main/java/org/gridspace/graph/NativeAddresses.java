@@ -25,13 +25,7 @@ final class NativeAddresses {
     private static final Set<String> RELEASING = Set.of("deallocate", "dispose", "finalize", "free", "release");
     private static final int MAX_CALL_DEPTH = 3;
 
-    private static final ClassValue<Use> USES = new ClassValue<>() {
-        @Override
-        protected Use computeValue(Class<?> type) {
-            Use ofHost = type.getNestHost() == type ? Use.NONE : get(type.getNestHost());
-            return stronger(use(type), ofHost == Use.RELEASES ? Use.NONE : ofHost);
-        }
-    };
+    private static final ClassValue<Use> USES = new ClassCache<>(NativeAddresses::useInNest);
 
     /** The signs that a class uses native memory, from the weakest to the strongest. */
     private enum Use {
@@ -132,6 +126,11 @@ final class NativeAddresses {
 
     private static Use stronger(Use one, Use other) {
         return one.compareTo(other) >= 0 ? one : other;
+    }
+
+    private static Use useInNest(Class<?> type) {
+        Use ofHost = type.getNestHost() == type ? Use.NONE : USES.get(type.getNestHost());
+        return stronger(use(type), ofHost == Use.RELEASES ? Use.NONE : ofHost);
     }
 
     private static Use use(Class<?> type) {

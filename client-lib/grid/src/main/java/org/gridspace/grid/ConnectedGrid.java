@@ -41,7 +41,6 @@ import org.gridspace.grid.state.GridContext;
 import org.gridspace.grid.state.TaskWindow;
 import org.gridspace.grid.state.WorkerPlacement;
 import org.gridspace.grid.upload.UploadedClassPathCache;
-import org.gridspace.job.JobEntry;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.keys.Identity;
 import org.gridspace.task.SharedObject;
@@ -96,10 +95,7 @@ final class ConnectedGrid implements HostedGrid {
                 timer,
                 callbacks(),
                 onCode,
-                workers == null
-                        ? null
-                        : new WorkerAvailabilityMonitor(
-                                workers, secret == null ? JobEntry.NOBODY : secret.owner(), placement.hasOwnWorkers()),
+                workers == null ? null : new WorkerAvailabilityMonitor(workers, placement.hasOwnWorkers()),
                 placement,
                 new UploadedClassPathCache(),
                 JobTasks.newMemoryLimit());

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.gridspace.grid.result.FailureLocation;
 import org.gridspace.grid.state.ElementCounters;
+import org.gridspace.grid.state.FailureCauses;
 import org.gridspace.grid.state.TaskCounters;
 import org.gridspace.grid.upload.UploadMonitor;
 import org.gridspace.job.ResultEntry;
@@ -86,7 +86,7 @@ final class JobProgress {
     /** Records the worker that has returned a result. */
     void recordWorker(ResultEntry result) {
         if (reporter != null && result.worker != null) {
-            reporter.recordWorker(result.worker, FailureLocation.machineOf(result));
+            reporter.recordWorker(result.worker, FailureCauses.machineOf(result));
         }
     }
 

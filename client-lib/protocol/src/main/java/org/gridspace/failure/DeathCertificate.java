@@ -175,16 +175,15 @@ public final class DeathCertificate implements Serializable {
 
     private static String cleaned(String text, int maxLength, boolean lines) {
         int length = Math.min(text.length(), maxLength);
-        var clean = new StringBuilder(length);
+        char[] replaced = null;
         for (int i = 0; i < length; i++) {
             char c = text.charAt(i);
-            if (isHarmless(c) || lines && c == '\n') {
-                clean.append(c);
-            } else {
-                clean.append(c == '\t' ? ' ' : '?');
+            if (!isHarmless(c) && !(lines && c == '\n')) {
+                replaced = replaced == null ? text.substring(0, length).toCharArray() : replaced;
+                replaced[i] = c == '\t' ? ' ' : '?';
             }
         }
-        return clean.toString();
+        return replaced == null ? text.substring(0, length) : new String(replaced);
     }
 
     /**

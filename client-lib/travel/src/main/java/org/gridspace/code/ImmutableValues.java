@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
+import org.gridspace.graph.ClassCache;
 import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.graph.Immutability;
 import org.gridspace.graph.WriteHooks;
@@ -20,17 +21,16 @@ final class ImmutableValues {
             "java.lang.System$Logger");
 
     /** Whether a class is a logger. Loggers are sent by name, so their state does not matter. */
-    private static final ClassValue<Boolean> IS_LOGGER = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            Class<?> superclass = type.getSuperclass();
-            return LOGGERS.contains(type.getName())
-                    || superclass != null && get(superclass)
-                    || Arrays.stream(type.getInterfaces()).anyMatch(this::get);
-        }
-    };
+    private static final ClassValue<Boolean> IS_LOGGER = new ClassCache<>(ImmutableValues::isLoggerType);
 
     private ImmutableValues() {}
+
+    private static boolean isLoggerType(Class<?> type) {
+        Class<?> superclass = type.getSuperclass();
+        return LOGGERS.contains(type.getName())
+                || superclass != null && IS_LOGGER.get(superclass)
+                || Arrays.stream(type.getInterfaces()).anyMatch(IS_LOGGER::get);
+    }
 
     /** Returns whether the type of a field shows that a task cannot change the value in it. */
     static boolean holdsOnlyConstants(Field field) {

@@ -25,18 +25,17 @@ public final class ProgramClassFinder {
                 || ClassShippingRules.isProvidedBySandbox(home.getName().replace('.', '/'));
     });
 
-    private static final ClassValue<Boolean> IS_FUNCTION = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return type.isHidden()
-                    || type == InvocationHandler.class
-                    || type.isInterface() && type.isAnnotationPresent(FunctionalInterface.class)
-                    || type.getSuperclass() != null && get(type.getSuperclass())
-                    || Stream.of(type.getInterfaces()).anyMatch(this::get);
-        }
-    };
+    private static final ClassValue<Boolean> IS_FUNCTION = new ClassCache<>(ProgramClassFinder::isFunctionType);
 
     private ProgramClassFinder() {}
+
+    private static boolean isFunctionType(Class<?> type) {
+        return type.isHidden()
+                || type == InvocationHandler.class
+                || type.isInterface() && type.isAnnotationPresent(FunctionalInterface.class)
+                || type.getSuperclass() != null && IS_FUNCTION.get(type.getSuperclass())
+                || Stream.of(type.getInterfaces()).anyMatch(IS_FUNCTION::get);
+    }
 
     /**
      * Returns the class of the program's object that is nearest to the function, or else that of the function.

@@ -31,7 +31,6 @@ import org.gridspace.code.digest.FileDigests;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.WorkerLost;
-import org.gridspace.grid.result.FailureLocation;
 import org.gridspace.grid.result.MapBatchResult;
 import org.gridspace.grid.state.BatchAttempt;
 import org.gridspace.grid.state.FailureCauses;
@@ -108,7 +107,7 @@ public final class FailureSaver {
             }
         }
         failed.removeIf(each -> left.getAndDecrement() <= 0);
-        String machine = result == null || job.trusted().areInProcess() ? "" : FailureLocation.machineOf(result);
+        String machine = result == null || job.trusted().areInProcess() ? "" : FailureCauses.machineOf(result);
         return failed.isEmpty() ? null : () -> failed.forEach(each -> save(task, packed, captured, each, machine));
     }
 

@@ -22,6 +22,7 @@ import org.gridspace.grid.result.MapBatchResult;
 import org.gridspace.grid.result.ResultReader;
 import org.gridspace.grid.result.ResultRefusedException;
 import org.gridspace.grid.space.SpaceOutage;
+import org.gridspace.grid.state.FailureCauses;
 import org.gridspace.grid.state.JobContext;
 import org.gridspace.grid.state.JobLifecycle;
 import org.gridspace.grid.state.SubmittedTask;
@@ -395,7 +396,7 @@ public final class JobTasks {
 
         private void complete(TaskFuture<?> future, ResultVote vote) {
             future.setWorker(vote.result().worker);
-            future.setMachine(FailureLocation.machineOf(vote.result()));
+            future.setMachine(FailureCauses.machineOf(vote.result()));
             if (!future.isDone()) {
                 long bytes = ResultReader.sizeOf(vote.result());
                 future.setResult(vote.result().kind, bytes + fileBytes);

@@ -1,9 +1,9 @@
 package org.gridspace.grid.result;
 
 import java.util.Arrays;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
+import org.gridspace.grid.state.FailureCauses;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * and gets the name as the last line of its stack trace. Stateless.
  */
 public final class FailureLocation {
-    private static final int MAX_NAME = 100;
     private static final String FRAME_CLASS = "gridspace";
     private static final String FRAME_METHOD = "worker";
 
@@ -22,21 +21,12 @@ public final class FailureLocation {
     /** Returns the failure that a result has caused, or a copy of it, with the name of the machine. */
     @SuppressWarnings("checkstyle:IllegalCatch") // a task's exception may override its methods, or be malformed
     public static Throwable addTo(Throwable failure, TaskResultEntry result) {
-        String machine = result.machine;
+        String machine = FailureCauses.machineOf(result);
         try {
-            return machine == null
-                    ? failure
-                    : add(failure, result, "on machine " + DeathCertificate.cleaned(machine, MAX_NAME));
+            return machine.isEmpty() ? failure : add(failure, result, "on machine " + machine);
         } catch (RuntimeException | StackOverflowError e) {
             return failure;
         }
-    }
-
-    /** Returns the name of the machine that has sent a result, or an empty string if it is unknown. */
-    public static String machineOf(ResultEntry result) {
-        return result instanceof TaskResultEntry known && known.machine != null
-                ? DeathCertificate.cleaned(known.machine, MAX_NAME)
-                : "";
     }
 
     private static Throwable add(Throwable failure, ResultEntry result, String place) {

@@ -12,7 +12,6 @@ import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.JobNeeds;
-import org.gridspace.job.SandboxDemand;
 import org.gridspace.vocabulary.Timeout;
 
 /**
@@ -33,7 +32,6 @@ public final class WorkerAvailabilityMonitor {
 
     private final long workerWaitNanos = Timeout.WORKER_WAIT.nanos();
     private final WorkerDirectory directory;
-    private final String owner;
     private final boolean areWorkersLocal;
     private final Set<Requirement> watched = ConcurrentHashMap.newKeySet();
 
@@ -50,19 +48,12 @@ public final class WorkerAvailabilityMonitor {
     /**
      * Creates an idle monitor.
      *
-     * @param owner the owner of the tasks, as named in their entries
      * @param areWorkersLocal whether this program starts the workers. If it has none, they are then still starting,
      *     because a failure to start them fails the tasks
      */
-    public WorkerAvailabilityMonitor(WorkerDirectory directory, String owner, boolean areWorkersLocal) {
+    public WorkerAvailabilityMonitor(WorkerDirectory directory, boolean areWorkersLocal) {
         this.areWorkersLocal = areWorkersLocal;
         this.directory = directory;
-        this.owner = owner;
-    }
-
-    /** Starts checking for a worker with the given Java feature version and at least the given sandbox level. */
-    public void needed(String job, int java, SandboxDemand sandbox) {
-        needed(job, new JavaVersionRequirement(java, sandbox, owner));
     }
 
     /** Returns whether the grid has a suitable worker. A negative answer is at most two seconds old. */

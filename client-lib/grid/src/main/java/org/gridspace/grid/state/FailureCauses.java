@@ -39,10 +39,9 @@ public final class FailureCauses {
             this.first = first;
         }
 
-        void add(@Nullable String machine) {
+        void add(String name) {
             count++;
-            String name = machine == null ? null : DeathCertificate.cleaned(machine, TimingReport.MAX_NAME);
-            if (name != null && (machines.size() < JobDetails.MAX_MACHINES || machines.containsKey(name))) {
+            if (!name.isEmpty() && (machines.size() < JobDetails.MAX_MACHINES || machines.containsKey(name))) {
                 machines.merge(name, 1L, Long::sum);
             }
         }
@@ -79,13 +78,13 @@ public final class FailureCauses {
             String place = placeOf(failure);
             String key = keyOf(className, place);
             String trace = isNew(key) ? traceOf(failure) : "";
-            add(task, className, place, messageOf(failure), trace, keys.add(key) ? machineOf(result) : null);
+            add(task, className, place, messageOf(failure), trace, keys.add(key) ? machineOf(result) : "");
         }
     }
 
     /** Records a task that has failed without a result. */
     void addTask(int task, Throwable failure) {
-        add(task, failure.getClass().getName(), "", messageOf(failure), "", null);
+        add(task, failure.getClass().getName(), "", messageOf(failure), "", "");
     }
 
     private synchronized boolean isNew(String key) {
@@ -93,12 +92,7 @@ public final class FailureCauses {
     }
 
     private synchronized void add(
-            int task,
-            String className,
-            String place,
-            @Nullable String message,
-            String trace,
-            @Nullable String machine) {
+            int task, String className, String place, @Nullable String message, String trace, String machine) {
         total++;
         String key = keyOf(className, place);
         if (isNew(key)) {
@@ -115,8 +109,11 @@ public final class FailureCauses {
         }
     }
 
-    private static @Nullable String machineOf(ResultEntry result) {
-        return result instanceof TaskResultEntry own ? own.machine : null;
+    /** Returns the name of the machine that has sent a result, or an empty string if it is unknown. */
+    public static String machineOf(ResultEntry result) {
+        return result instanceof TaskResultEntry known && known.machine != null
+                ? DeathCertificate.cleaned(known.machine, TimingReport.MAX_NAME)
+                : "";
     }
 
     private static String keyOf(String className, String place) {

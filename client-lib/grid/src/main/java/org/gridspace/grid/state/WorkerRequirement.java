@@ -3,6 +3,8 @@ package org.gridspace.grid.state;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.space.WorkerAvailabilityMonitor;
 import org.gridspace.job.JobNeeds;
@@ -15,7 +17,7 @@ import org.gridspace.job.TaskQueues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sandbox level, labels, memory, slots and quorum that a job requires of workers. Immutable.
+ * The Java version, sandbox level, labels, memory, slots and quorum that a job requires of workers. Immutable.
  *
  * @param java the Java feature version for which the tasks are compiled
  * @param needs the additional requirements, or null unless the master assigns tasks to specific workers
@@ -61,7 +63,7 @@ public record WorkerRequirement(
                 .toList();
         String wait = "tasks of job " + job + " are waiting ";
         if (fit.isEmpty() && java > QueuedTaskEntry.OLDEST_JAVA) {
-            return Optional.empty(); // the JavaVersionRequirement warns
+            return Optional.of("tasks of job " + job + " are compiled for Java " + java + ", " + missingJava(workers));
         } else if (fit.isEmpty()) {
             return Optional.of(wait + "for a worker that runs this owner's tasks at the sandbox level " + sandbox
                     + " or above, but the grid has none");
@@ -86,6 +88,28 @@ public record WorkerRequirement(
         return needs == null
                 ? Optional.empty()
                 : needs.unmetBy(fit.stream().map(this::forJob).toList()).map(why -> wait + why);
+    }
+
+    /** Explains why none of the workers runs this owner's tasks on a Java version that is new enough. */
+    private String missingJava(List<MemberInfo> workers) {
+        List<OfferedJava> newEnough = workers.stream()
+                .flatMap(worker -> OfferedJava.forTask(worker.attributes(), java).stream())
+                .toList();
+        if (newEnough.isEmpty()) {
+            Set<Integer> available = new TreeSet<>(Set.of(QueuedTaskEntry.OLDEST_JAVA));
+            workers.forEach(worker -> OfferedJava.of(worker.attributes()).forEach(its -> available.add(its.feature())));
+            return (workers.isEmpty() ? "but the grid has no worker" : "but the grid's workers have Java " + available)
+                    + "; the tasks wait for a worker on a machine with JDK " + java + " or later";
+        }
+        return "which the grid's workers run at the sandbox level "
+                + newEnough.stream()
+                        .filter(its -> sandbox.isMetBy(its.level()))
+                        .findFirst()
+                        .map(
+                                its -> its.level() + ", but only for the user who started them; the tasks wait for a"
+                                        + " worker of this program's owner, or for one that runs this Java version at the level full")
+                        .orElse(newEnough.get(0).level() + ", but the job requires " + sandbox
+                                + "; the tasks wait for a worker that provides that level for this Java version");
     }
 
     private Map<String, String> forJob(Map<String, String> worker) {

@@ -120,6 +120,7 @@ public final class JobEntryWriter {
      */
     public void prepare(PackedTask task, LongConsumer onBegun) {
         synchronized (sendLock) {
+            uploadedJars.register(task.code());
             if (spec == null) {
                 List<InputEntry> stored = storeInputs();
                 watchWorkers(task);
@@ -131,7 +132,6 @@ public final class JobEntryWriter {
                         .sum());
             }
             writeCode(task.code());
-            uploadedJars.register(task.code());
             uploadedJars.classNames().addAll(task.libraryClasses());
             if (!hasWarnedOfProxy
                     && !trusted.areInProcess()
@@ -333,9 +333,9 @@ public final class JobEntryWriter {
     /** Starts watching for a suitable worker, unless any worker will do. */
     private void watchWorkers(PackedTask first) {
         WorkerAvailabilityMonitor monitor = session.workerMonitor();
-        boolean needsLevel = options.sandbox() != SandboxDemand.PROCESS && first.java() <= QueuedTaskEntry.OLDEST_JAVA;
+        boolean needsLevel = options.sandbox() != SandboxDemand.PROCESS;
         if (monitor != null && (options.scheduling().isGranted() || needsLevel || trusted.isRequired())) {
-            monitor.needed(name, WorkerRequirement.of(options, first.java(), session.ownerId(), trusted));
+            monitor.needed(name, WorkerRequirement.of(options, javaFor(first), session.ownerId(), trusted));
         }
     }
 
@@ -352,12 +352,16 @@ public final class JobEntryWriter {
         entry.task = packed.bytes();
         entry.java = QueuedTaskEntry.OLDEST_JAVA;
         WorkerAvailabilityMonitor monitor = session.workerMonitor();
-        int java = Math.max(packed.java(), uploadedJars.requiredJavaVersion(packed.code()));
+        int java = javaFor(packed);
         if (monitor != null && java > QueuedTaskEntry.OLDEST_JAVA) { // this process can run all of its own classes
             entry.java = java;
-            monitor.needed(name, java, options.sandbox());
+            monitor.needed(name, WorkerRequirement.of(options, java, session.ownerId(), trusted));
         }
         return entry;
+    }
+
+    private int javaFor(PackedTask packed) {
+        return Math.max(packed.java(), uploadedJars.requiredJavaVersion(packed.code()));
     }
 
     /** Runs an operation that serializes the program's values, with the job's serializers and its rule for warnings. */

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.gridspace.code.ClassFile;
 import org.gridspace.code.ClassShippingRules;
 import org.gridspace.code.ResourceReferences;
+import org.gridspace.graph.ClassCache;
 
 /**
  * The package prefixes and resource names that distinguish the program's own files from library files and unrelated
@@ -28,12 +29,8 @@ public record OwnFileCriteria(SortedSet<String> projects, SortedSet<String> reso
 
     private static final Pattern MAIN_CLASS = Pattern.compile("[\\w$]+(\\.[\\w$]+)*");
 
-    private static final ClassValue<OwnFileCriteria> BY_TASK_CLASS = new ClassValue<>() {
-        @Override
-        protected OwnFileCriteria computeValue(Class<?> task) {
-            return create(task.isHidden() ? task.getNestHost() : task);
-        }
-    };
+    private static final ClassValue<OwnFileCriteria> BY_TASK_CLASS =
+            new ClassCache<>(task -> create(task.isHidden() ? task.getNestHost() : task));
 
     /** Returns the identity of the program that has a task of the given class. */
     public static OwnFileCriteria of(Class<?> task) {

@@ -29,7 +29,7 @@ class WorkerAvailabilityMonitorTest {
 
     @Test
     void hasWorker_afterASampleHasAnsweredAnotherQuestion_findsTheOnlySuitableWorker() {
-        var monitor = new WorkerAvailabilityMonitor(directory(), "ann", false);
+        var monitor = new WorkerAvailabilityMonitor(directory(), false);
         assertThat(monitor.hasWorker(worker -> true)).isTrue();
         assertThat(fetched).isEqualTo(SAMPLE);
 

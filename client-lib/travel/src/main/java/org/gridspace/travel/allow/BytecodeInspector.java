@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.gridspace.graph.ClassCache;
 import org.gridspace.graph.ClassLayout;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -33,27 +34,15 @@ final class BytecodeInspector {
     private static final String METAFACTORY = "java/lang/invoke/LambdaMetafactory";
     private static final int MAJOR_VERSION_OFFSET = 7;
 
-    private static final ClassValue<Map<String, List<LambdaSite>>> LAMBDAS = new ClassValue<>() {
-        @Override
-        protected Map<String, List<LambdaSite>> computeValue(Class<?> type) {
-            return lambdas(type);
-        }
-    };
+    private static final ClassValue<Map<String, List<LambdaSite>>> LAMBDAS =
+            new ClassCache<>(BytecodeInspector::lambdas);
 
-    private static final ClassValue<Optional<Set<String>>> COMPARED_FIELDS = new ClassValue<>() {
-        @Override
-        protected Optional<Set<String>> computeValue(Class<?> type) {
-            return Optional.ofNullable(findComparedFields(type));
-        }
-    };
+    private static final ClassValue<Optional<Set<String>>> COMPARED_FIELDS =
+            new ClassCache<>(type -> Optional.ofNullable(findComparedFields(type)));
 
     /** The names of the fields that a class and its nest assign outside its constructors. */
-    private static final ClassValue<Optional<Set<String>>> ASSIGNED_FIELDS = new ClassValue<>() {
-        @Override
-        protected Optional<Set<String>> computeValue(Class<?> type) {
-            return Optional.ofNullable(findAssignedFields(type));
-        }
-    };
+    private static final ClassValue<Optional<Set<String>>> ASSIGNED_FIELDS =
+            new ClassCache<>(type -> Optional.ofNullable(findAssignedFields(type)));
 
     private record LambdaSite(String owner, String instantiated) {}
 
