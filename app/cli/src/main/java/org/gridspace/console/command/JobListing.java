@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.SpellingSuggester;
 import org.gridspace.discovery.FoundSpace;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.viewer.model.GridWorker;
@@ -31,11 +33,19 @@ final class JobListing {
 
     private final List<JobSummary> lines;
 
+    /** Whether every space that may have jobs has answered. */
+    private final boolean isComplete;
+
     JobListing(List<JobSummary> lines) {
-        this.lines = List.copyOf(lines);
+        this(lines, true);
     }
 
-    /** Reads the jobs of one space, or of all responding spaces if {@code space} is null. */
+    JobListing(List<JobSummary> lines, boolean isComplete) {
+        this.lines = List.copyOf(lines);
+        this.isComplete = isComplete;
+    }
+
+    /** Reads the jobs of one space, or of all spaces if {@code space} is null. Warns of those that do not answer. */
     static JobListing in(GridLookup grid, @Nullable String space) throws Exception {
         return in(grid, space, JobAdvisor.NONE);
     }
@@ -45,7 +55,14 @@ final class JobListing {
         List<GridWorker> workers = grid.workers().stream()
                 .map(worker -> GridWorker.of(worker.info()))
                 .toList();
-        List<FoundSpace> spaces = space == null ? spacesToRead(grid) : List.of(grid.awaitSpace(space));
+        List<FoundSpace> registered = space == null ? spacesToRead(grid) : List.of(grid.awaitSpace(space));
+        List<FoundSpace> spaces = registered.stream()
+                .filter(found -> space != null || found.isAlive(PROBE_TIMEOUT))
+                .toList();
+        Set<String> silent = names(registered);
+        silent.removeAll(names(spaces)); // a restarted space is registered twice for a while
+        silent.forEach(name -> grid.warn("the space " + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE)
+                + " is registered, but does not answer, so its jobs are missing"));
         List<SpaceJobs> read = new ArrayList<>();
         for (FoundSpace found : spaces) {
             read.add(read(found));
@@ -58,14 +75,18 @@ final class JobListing {
                 lines.add(isAdvised ? withAdvice(job, advisor, spaces.get(i)) : job);
             }
         }
-        return new JobListing(lines);
+        return new JobListing(lines, silent.isEmpty());
+    }
+
+    private static Set<String> names(List<FoundSpace> spaces) {
+        return spaces.stream().map(found -> found.address().name()).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static List<FoundSpace> spacesToRead(GridLookup grid) throws InterruptedException {
         List<FoundSpace> all = grid.spaces();
         Set<String> withoutJobs = grid.consoleSpaces().unwatched();
         return all.stream()
-                .filter(found -> !withoutJobs.contains(found.address().name()) && found.isAlive(PROBE_TIMEOUT))
+                .filter(found -> !withoutJobs.contains(found.address().name()))
                 .toList();
     }
 
@@ -83,6 +104,18 @@ final class JobListing {
         } catch (TimeoutException e) {
             throw new GridUnavailable(
                     "the space " + space.address().name() + " is not responding; run `gridspace doctor`", e);
+        }
+    }
+
+    /**
+     * Checks that the absence of a job from this listing means that there is no such job.
+     *
+     * @throws GridUnavailable if a space has not answered
+     */
+    void requireComplete() {
+        if (!isComplete) {
+            throw new GridUnavailable(
+                    "no job was found, but not every space answers; try again, or run `gridspace doctor`");
         }
     }
 
@@ -115,6 +148,7 @@ final class JobListing {
      * the latest.
      *
      * @throws CommandFailedException with exit code 1 if no job matches, or 2 if the match is ambiguous
+     * @throws GridUnavailable if no job matches, and a space has not answered
      */
     JobSummary named(String typed) {
         String start = typed.toLowerCase(Locale.ROOT).replace("-", "");
@@ -122,8 +156,10 @@ final class JobListing {
         return only(typed, isNamed.and(JobSummary::isOpen))
                 .or(() -> lines.stream().filter(isNamed).min(Comparator.comparingLong(JobSummary::ageMillis)))
                 .or(() -> only(typed, job -> !start.isEmpty() && hex(job).startsWith(start)))
-                .orElseThrow(() ->
-                        new CommandFailedException(ExitCode.FAILED, "job '" + typed + "' not found" + hint(typed)));
+                .orElseThrow(() -> {
+                    requireComplete();
+                    return new CommandFailedException(ExitCode.FAILED, "job '" + typed + "' not found" + hint(typed));
+                });
     }
 
     private Optional<JobSummary> only(String typed, Predicate<JobSummary> meant) {

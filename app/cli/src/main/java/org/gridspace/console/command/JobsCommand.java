@@ -61,6 +61,9 @@ public final class JobsCommand extends BaseCommand {
         List<BackgroundRunRegistry.Run> others = runs.stream()
                 .filter(run -> shown.stream().noneMatch(job -> job.job().equals(run.id())))
                 .toList();
+        if (shown.isEmpty() && runs.isEmpty()) {
+            jobs.requireComplete();
+        }
         if (output.json()) {
             Json.print(
                     out(),

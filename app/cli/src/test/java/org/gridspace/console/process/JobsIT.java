@@ -95,6 +95,18 @@ class JobsIT {
     }
 
     @Test
+    void commands_spaceHasBeenKilled_doNotClaimThatThereIsNoJob() throws Exception {
+        grid.space().process().destroyForcibly().waitFor();
+
+        for (String line : List.of("jobs", "jobs --all --json", "cancel talks")) {
+            Launched command = gridspace(line.split(" "));
+            assertThat(command.process().exitValue()).as("%s", command.err()).isEqualTo(4);
+            assertThat(command.out()).noneMatch(text -> text.contains("No jobs") || text.contains("\"jobs\""));
+            assertThat(command.err()).anyMatch(text -> text.contains("render is registered, but does not answer"));
+        }
+    }
+
+    @Test
     void run_detached_goesOnIsHeardAndCancelled() throws Exception {
         Path program = Files.writeString(folder.resolve("Waits.java"), """
                 import org.gridspace.grid.*;
