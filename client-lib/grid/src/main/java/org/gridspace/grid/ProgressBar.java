@@ -10,7 +10,7 @@ import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows {@link Progress} with its rate and the time left. On a terminal, it redraws one line at most ten times per
+ * Shows {@link Progress} with its recent rate and the time left, or at the end with the average rate. On a terminal, it redraws one line at most ten times per
  * second. Otherwise it prints at most one plain line every ten seconds, and one when it is closed. Thread-safe.
  */
 @Internal
@@ -145,8 +145,11 @@ public final class ProgressBar {
         if (reused > 0) {
             parts.add(count(reused) + " reused");
         }
-        if (progress.perSecond() > 0) {
-            parts.add(rate(progress.perSecond()));
+        double perSecond = percent(progress) == 100 && !progress.elapsed().isZero()
+                ? (progress.done() - reused) * 1e9 / progress.elapsed().toNanos()
+                : progress.perSecond();
+        if (perSecond > 0) {
+            parts.add(rate(perSecond));
         }
         if (!state.isEmpty()) {
             parts.add(state);

@@ -48,6 +48,18 @@ class ProgressBarTest {
     }
 
     @Test
+    void close_lastResultsCameInABurst_showsTheAverageRate() {
+        var bar = new ProgressBar(line, false, "rendering");
+
+        for (int done = 0; done <= 200; done++) {
+            bar.update(meter.measure(done, 200, 39 * SECOND + done * SECOND / 200));
+        }
+        bar.close();
+
+        assertThat(text.toString().lines()).endsWith("rendering [##########] 100 %  200 of 200  5.0/s  in 40 s");
+    }
+
+    @Test
     void update_largeCounts_abbreviatesThemAndNamesTheWorkers() {
         meter.recordWorker("a", "ash", SECOND);
         meter.recordWorker("b", "birch", SECOND);
