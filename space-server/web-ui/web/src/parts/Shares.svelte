@@ -26,7 +26,7 @@
     <header><h2>Worker usage by owner</h2></header>
     <table>
       <thead class="sr">
-        <tr><th>Owner</th><th>Weight</th><th>CPU time owed</th><th>Recent share</th><th>Total CPU time</th></tr>
+        <tr><th>Owner</th><th>Weight</th><th>Time owed</th><th>Recent share</th><th>Total CPU time</th></tr>
       </thead>
       <tbody>
         {#each shares.slice(0, MOST) as each, at (at)}

@@ -34,6 +34,7 @@ class MistakesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             jobs --frobnicate               | --frobnicate  | gridspace jobs --help
+            run --traker 127.0.0.1:1 A.java | --traker      | did you mean '--tracker'
             keys init                       | GRID          | gridspace keys init --help
             logs job x                      | TASK: 'x'     | integer
             tracker --port 99999999999      | 99999999999   | too large

@@ -32,6 +32,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Implements {@code gridspace run}, which runs a program whose tasks execute on a grid. */
 @Command(
@@ -123,6 +124,9 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
 
     @Override
     public Integer call() throws Exception {
+        if (program.startsWith("-") && !Files.exists(Path.of(program))) {
+            throw new UnmatchedArgumentException(spec().commandLine(), List.of(program));
+        }
         if (!console && args.contains(ESCAPE + CONSOLE)) {
             warn("passing --console to the program; for a web console, put it before " + program);
         } else if (!caches && args.contains(ESCAPE + "--cache")) {

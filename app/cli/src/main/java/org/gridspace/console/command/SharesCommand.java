@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 
 /**
  * Implements {@code gridspace shares}, which shows how much worker CPU time each owner's tasks have used. The command
- * also shows how much CPU time each worker owes an owner in return for work done by that owner's workers.
+ * also shows how much time each worker owes an owner in return for work done by that owner's workers.
  */
 @Command(
         name = "shares",
@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
             "List the CPU time that each worker has spent on each owner's tasks. OF LATE is recent"
                     + " usage, which halves every five minutes and determines whose task runs next. PART is the"
                     + " owner's percentage of recent usage. IN ALL is total usage. OWED is the time that the"
-                    + " worker owes the owner in return for work done by that owner's workers."
+                    + " worker owes the owner in return for the elapsed time of tasks on that owner's workers."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class SharesCommand extends BaseCommand {

@@ -207,10 +207,7 @@ public final class SpaceCommand extends BaseCommand {
             return SpaceHost.start(config, seed);
         } catch (BindException e) {
             throw new CommandFailedException(
-                    ExitCode.TAKEN,
-                    e.getMessage() + " (--port " + port + " --http " + http
-                            + "); stop the other process, or choose another port",
-                    e);
+                    ExitCode.TAKEN, e.getMessage() + " (now --port " + port + " --http " + http + ")", e);
         }
     }
 }

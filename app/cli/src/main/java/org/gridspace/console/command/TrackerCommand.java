@@ -122,10 +122,7 @@ public final class TrackerCommand extends BaseCommand {
             return TrackerServer.start(config, desk);
         } catch (BindException e) {
             throw new CommandFailedException(
-                    ExitCode.TAKEN,
-                    e.getMessage() + " (--port " + port + " --http " + http
-                            + "); stop the other process, or choose another port",
-                    e);
+                    ExitCode.TAKEN, e.getMessage() + " (now --port " + port + " --http " + http + ")", e);
         }
     }
 }

@@ -275,8 +275,8 @@ public final class EachRun {
                                 .filter("processes"::equals)
                                 .isPresent()) {
             throw new IllegalStateException(
-                    "a worker does not let your tasks start programs; start your workers with the bundled policy/programs.policy, or `workers up` with --programs: "
-                            + failure.getMessage(),
+                    "a worker does not let your tasks start programs; start your workers with the bundled policy/programs.policy, or `workers up` with --programs"
+                            + (failure instanceof TaskFailed ? "" : ": " + failure.getMessage()),
                     failure);
         } else if (failure instanceof GridUnavailable) {
             throw new IllegalStateException(failure.getMessage(), failure);

@@ -181,7 +181,7 @@ final class JobExplainer {
                     BAD,
                     "The job is over, and " + work.ofAll(work.failed()) + " failed.",
                     took + (work.cancelled() == 0 ? "" : " " + cancelled(work) + "."),
-                    "The program has received the cause of each failure.");
+                    "Correct the causes of the failures, which the program has also received, and run it again.");
         } else if (work.cancelled() > 0) {
             return new JobVerdict(JobVerdict.CANCELLED, OK, "The job is over, and " + cancelled(work) + ".", took, "");
         } else if (work.unfinished() > 0) {
