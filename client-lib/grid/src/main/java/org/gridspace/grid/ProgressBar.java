@@ -10,7 +10,8 @@ import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows {@link Progress} with its recent rate and the time left, or at the end with the average rate. On a terminal, it redraws one line at most ten times per
+ * Shows {@link Progress} with its recent rate and the time left, or at the end with the average rate.
+ * On a terminal, it redraws one line at most ten times per
  * second. Otherwise it prints at most one plain line every ten seconds, and one when it is closed. Thread-safe.
  */
 @Internal

@@ -77,6 +77,11 @@ public final class GridSpaceDirectory implements SpaceDirectory {
         return SpaceSelection.unwatched(listed.members());
     }
 
+    /** Returns the names of the spaces of nodes that say they hold no jobs. */
+    public Set<String> idle() {
+        return SpaceSelection.idle(listed.members());
+    }
+
     @Override
     public SpaceClient connect(String name) throws IOException {
         try {

@@ -17,13 +17,18 @@ final class SpaceSelection {
 
     /** Returns the names of the spaces of nodes that say they hold no jobs, except for the first few. */
     static Set<String> unwatched(List<FoundMember> members) {
+        return Set.copyOf(idle(members).stream().sorted().skip(MAX_IDLE_NODES).toList());
+    }
+
+    /** Returns the names of the spaces of nodes that say they hold no jobs. */
+    static Set<String> idle(List<FoundMember> members) {
         Set<String> idle = new HashSet<>();
         Set<String> watched = new HashSet<>();
         for (FoundMember member : MemberQuery.SPACES.select(members)) {
             (isIdleNode(member.info()) ? idle : watched).add(member.info().name());
         }
         idle.removeAll(watched);
-        return Set.copyOf(idle.stream().sorted().skip(MAX_IDLE_NODES).toList());
+        return idle;
     }
 
     private static boolean isIdleNode(MemberInfo space) {

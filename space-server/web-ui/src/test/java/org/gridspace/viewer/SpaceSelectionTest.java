@@ -83,6 +83,7 @@ class SpaceSelectionTest {
                 Map.of(NodeCard.ATTRIBUTE, "x", SpaceDemand.ATTRIBUTE, new SpaceDemand(true, List.of()).text()));
         add("previous release", Map.of(NodeCard.ATTRIBUTE, "y"));
         add("standalone", Map.of(SpaceDemand.ATTRIBUTE, idle));
+        assertThat(SpaceSelection.idle(spaces)).hasSize(NODES).allMatch(name -> name.startsWith("node"));
 
         try (var monitor = new GridMonitor(new Directory(), JobAdvisor.NONE, Duration.ofMinutes(2))) {
             GridOverview view = monitor.view();

@@ -78,6 +78,9 @@ public final class CancelCommand extends BaseCommand {
         try (GridLookup grid = network.lookup(err())) {
             JobListing jobs = JobListing.in(grid, space);
             JobSummary chosen = jobs.named(job);
+            if (!chosen.isOpen()) {
+                jobs.requireComplete(); // a running job may have the same name
+            }
             end(chosen, grid);
             printResult(chosen.job(), jobs.shortId(chosen), chosen.name(), chosen.isOpen());
         }

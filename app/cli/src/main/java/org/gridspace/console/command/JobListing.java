@@ -18,6 +18,7 @@ import org.gridspace.discovery.FoundSpace;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.model.GridWorker;
 import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.JobInspector;
@@ -55,12 +56,14 @@ final class JobListing {
         List<GridWorker> workers = grid.workers().stream()
                 .map(worker -> GridWorker.of(worker.info()))
                 .toList();
-        List<FoundSpace> registered = space == null ? spacesToRead(grid) : List.of(grid.awaitSpace(space));
+        GridSpaceDirectory directory = grid.consoleSpaces();
+        List<FoundSpace> registered = space == null ? spacesToRead(grid, directory) : List.of(grid.awaitSpace(space));
         List<FoundSpace> spaces = registered.stream()
                 .filter(found -> space != null || found.isAlive(PROBE_TIMEOUT))
                 .toList();
         Set<String> silent = names(registered);
         silent.removeAll(names(spaces)); // a restarted space is registered twice for a while
+        silent.removeIf(name -> directory.idle().contains(name));
         silent.forEach(name -> grid.warn("the space " + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE)
                 + " is registered, but does not answer, so its jobs are missing"));
         List<SpaceJobs> read = new ArrayList<>();
@@ -82,9 +85,10 @@ final class JobListing {
         return spaces.stream().map(found -> found.address().name()).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static List<FoundSpace> spacesToRead(GridLookup grid) throws InterruptedException {
+    private static List<FoundSpace> spacesToRead(GridLookup grid, GridSpaceDirectory directory)
+            throws InterruptedException {
         List<FoundSpace> all = grid.spaces();
-        Set<String> withoutJobs = grid.consoleSpaces().unwatched();
+        Set<String> withoutJobs = directory.unwatched();
         return all.stream()
                 .filter(found -> !withoutJobs.contains(found.address().name()))
                 .toList();
@@ -115,7 +119,7 @@ final class JobListing {
     void requireComplete() {
         if (!isComplete) {
             throw new GridUnavailable(
-                    "no job was found, but not every space answers; try again, or run `gridspace doctor`");
+                    "the result is unknown, because not every space answers; try again, or run `gridspace doctor`");
         }
     }
 

@@ -61,7 +61,7 @@ public final class JobsCommand extends BaseCommand {
         List<BackgroundRunRegistry.Run> others = runs.stream()
                 .filter(run -> shown.stream().noneMatch(job -> job.job().equals(run.id())))
                 .toList();
-        if (shown.isEmpty() && runs.isEmpty()) {
+        if (shown.isEmpty()) {
             jobs.requireComplete();
         }
         if (output.json()) {
