@@ -25,9 +25,6 @@ final class DataDirectory implements AutoCloseable {
      * @throws IOException if the directory is not writable or is in use
      */
     static DataDirectory open(Path directory) throws IOException {
-        if (Files.isRegularFile(directory)) {
-            throw new IOException(directory + " exists and is not a directory; choose another --data");
-        }
         try {
             PrivateFiles.createDirectory(directory);
             ExclusiveFileLock claim =
@@ -36,6 +33,9 @@ final class DataDirectory implements AutoCloseable {
                 return new DataDirectory(directory, claim);
             }
         } catch (IOException e) {
+            if (Files.isRegularFile(directory)) {
+                throw new IOException(directory + " exists and is not a directory; choose another --data", e);
+            }
             throw new IOException(
                     "Cannot write to the data directory " + directory + ": " + e
                             + "; correct its permissions, or choose another --data",
