@@ -9,7 +9,7 @@ public final class WireLimits {
     /** The oldest supported protocol version. */
     public static final int OLDEST_VERSION = 1;
     /** The newest supported protocol version. A space uses the version of its feature level with all clients. */
-    public static final int VERSION = 5;
+    public static final int VERSION = 6;
     /** Maximum size of a frame in bytes, excluding its length field: 16 MiB. */
     public static final int FRAME_BYTES = 16 << 20;
     /** Maximum size of a frame on a connection that has no session yet, in bytes. */

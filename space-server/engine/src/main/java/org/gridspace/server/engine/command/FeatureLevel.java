@@ -15,6 +15,7 @@ package org.gridspace.server.engine.command;
  *       All replicas have the same write and take counters. The log stores requests as their wire messages.
  *   <li>Templates can exclude job entries.
  *   <li>One request can renew several transactions.
+ *   <li>Entries can be claimed, delayed and dead. An enum field matches by the name of its constant.
  * </ol>
  */
 public final class FeatureLevel {
@@ -29,8 +30,11 @@ public final class FeatureLevel {
     /** The first level at which templates can exclude job entries, and at which all hosts know the role lender. */
     public static final int JOB_PROTECTION = 4;
 
+    /** The first level at which entries can be claimed, delayed and dead, and at which enums match by name. */
+    public static final int CONSUMERS = 6;
+
     /** The newest level that this release supports. */
-    public static final int NEWEST = 5;
+    public static final int NEWEST = 6;
 
     private FeatureLevel() {}
 }
