@@ -129,9 +129,10 @@ class PreviousApiIT {
     @Test
     void causesOfFailures_serializedByThePreviousRelease_canBeRead() throws Exception {
         try (URLClassLoader release = PreviousRelease.classes()) {
-            var refusal = release.loadClass("org.gridspace.grid.ResultRefusedException")
+            var refusal = release.loadClass("org.gridspace.grid.result.ResultRefusedException")
                     .getDeclaredConstructor(String.class, Throwable.class);
-            var trace = release.loadClass("org.gridspace.grid.RemoteTrace").getDeclaredConstructor(String.class);
+            var trace =
+                    release.loadClass("org.gridspace.grid.result.RemoteTrace").getDeclaredConstructor(String.class);
             refusal.setAccessible(true);
             trace.setAccessible(true);
             var bytes = new ByteArrayOutputStream();

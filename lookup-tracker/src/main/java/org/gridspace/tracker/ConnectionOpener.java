@@ -43,7 +43,7 @@ final class ConnectionOpener extends ByteToMessageDecoder {
     private enum State {
         FIRST_BYTE,
         AUTHENTICATION,
-        /** Further authentication requests, with which a member of the previous release checks the tracker. */
+        /** Further authentication requests, with which a member of the level 3 release checks the tracker. */
         CHECKS,
         DISCOVERY,
         /** The tracker's own answer to the last request. */

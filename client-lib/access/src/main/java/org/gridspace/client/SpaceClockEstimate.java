@@ -18,7 +18,7 @@ public final class SpaceClockEstimate {
     private long measuredAtNanos;
     private long offsetMicros;
 
-    /** Returns whether the space tells its time. It does not while one of its hosts runs the previous release. */
+    /** Returns whether the space tells its time. It does not while one of its hosts runs the level 3 release. */
     public static boolean isAvailable(SpaceClient client) {
         return client.version() >= Question.Time.SINCE_VERSION;
     }

@@ -92,7 +92,7 @@ public interface WriteHooks {
         return null;
     }
 
-    /** Returns whether the reader knows {@code CyclicConstant}, which the previous release does not. */
+    /** Returns whether a library's constant that refers to itself is written as a {@code CyclicConstant}. */
     default boolean separatesCyclicConstants() {
         return false;
     }

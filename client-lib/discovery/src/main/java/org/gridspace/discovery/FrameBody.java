@@ -117,7 +117,12 @@ public final class FrameBody {
             return in;
         }
 
-        /** Returns whether anything is left to read. */
+        /**
+         * Returns whether anything is left to read.
+         *
+         * @deprecated No frame has an optional end.
+         */
+        @Deprecated
         public boolean hasMore() {
             return in.hasRemaining();
         }

@@ -48,7 +48,7 @@ public final class TrackerProbe {
     private long answeredNanos;
     private long connectionFailedNanos = System.nanoTime() - FULL_DISCOVERY_NANOS;
 
-    /** Saves most TLS handshakes with a secured tracker of the previous release. */
+    /** Saves most TLS handshakes with a secured tracker of the level 3 release. */
     private volatile @Nullable TrackerConnection connection;
 
     private final ProbeSchedule schedule = new ProbeSchedule(new Random()); // this and the rest are guarded by this

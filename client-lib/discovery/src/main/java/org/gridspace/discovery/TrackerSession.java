@@ -96,9 +96,7 @@ final class TrackerSession implements AutoCloseable {
             connections = body.number();
             if (keys != null) {
                 keys.updateRevocationList(body.text());
-                if (body.hasMore()) { // a tracker of the previous release accepts no list
-                    offerRevocations(keys, body.number());
-                }
+                offerRevocations(keys, body.number());
             }
         } else if (receiver != null && frame.type() == Type.CHANGES) {
             receiver.changed(body.ids(), body.members());

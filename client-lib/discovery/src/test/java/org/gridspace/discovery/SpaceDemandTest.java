@@ -16,17 +16,7 @@ class SpaceDemandTest {
     @Test
     void parse_ofTheText_returnsAnEqualDemand() {
         var needs = new WorkerNeeds(
-                Purpose.LEGACY_TASKS,
-                "?",
-                "jö",
-                "u",
-                Set.of("a", "b"),
-                21,
-                "os",
-                Set.of("gpu", "os=x"),
-                1L << 40,
-                2,
-                3);
+                Purpose.CREDITS, "?", "jö", "u", Set.of("a", "b"), 21, "os", Set.of("gpu", "os=x"), 1L << 40, 2, 3);
         var demand = new SpaceDemand(true, List.of(new Want(needs, 8, 4), new Want(WorkerNeeds.ANY, 1, 0)));
 
         assertThat(SpaceDemand.parse(demand.text())).contains(demand);

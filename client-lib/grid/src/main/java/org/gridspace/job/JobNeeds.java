@@ -46,13 +46,13 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
 
     /**
      * The worker registration attribute that accompanies {@link #RESTING} with one of {@link #BY_OWNER},
-     * {@link #NOT_FREE} and {@link #FAULT}. Workers of the previous release lack it.
+     * {@link #NOT_FREE} and {@link #FAULT}. Workers of the level 3 release lack it.
      */
     public static final String RESTING_CAUSE = "resting-cause";
 
     /**
      * The worker registration attribute with the load of the worker's machine or container, as in {@code 35% of 8 cores,
-     * 5200/16000 MB}. It is absent in a worker's first seconds, and in earlier releases.
+     * 5200/16000 MB}. It is absent in a worker's first seconds.
      */
     public static final String LOAD = "load";
 

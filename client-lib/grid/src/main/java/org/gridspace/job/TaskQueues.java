@@ -23,7 +23,7 @@ public final class TaskQueues {
     @Deprecated
     public static final String LEGACY = "legacy";
 
-    /** The worker registration attribute that workers of the previous release lack, because they know no queues. */
+    /** The worker registration attribute that workers of the level 3 release lack, because they know no queues. */
     public static final String ATTRIBUTE = "task-protocol";
 
     /** The value of {@link #ATTRIBUTE}. */

@@ -42,9 +42,7 @@ public final class WorkerFit {
 
     /** Returns whether the worker may be able to do what is needed. */
     public boolean meets(WorkerNeeds needs) {
-        if (needs.purpose() == Purpose.LEGACY_TASKS) {
-            return false;
-        } else if (needs.purpose() == Purpose.CREDITS) {
+        if (needs.purpose() == Purpose.CREDITS) {
             return !isLender && isUser(needs);
         }
         return (needs.trusted().isEmpty() || needs.trusted().contains(owner))

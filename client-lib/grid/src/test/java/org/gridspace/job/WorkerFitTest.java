@@ -43,7 +43,6 @@ class WorkerFitTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             tasks:::::0:::0:1:1                   | true  | true
-            legacy_tasks:::::0:::0:1:1            | false | false
             credits:::secret::0:::0:1:1           | true  | false
             credits:::other::0:::0:1:1            | false | false
             tasks:bo:bo:other:bo,ada:0:::0:1:1    | true  | true

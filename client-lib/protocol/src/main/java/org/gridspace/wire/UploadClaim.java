@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * may then drop these references, and no others: a lender could name anybody's data as its result.
  *
  * <p>A claim is sent as a {@link PieceRequest.Find} whose first name is a mark that holds the worker's ID. The reply
- * lists the names that were not taken over. A host of the previous release treats the request as a lookup, and so lists
- * the mark among them. Immutable.
+ * lists the names that were not taken over. Immutable.
  *
  * @param worker the ID of the worker that has returned the result
  */
@@ -37,26 +36,17 @@ public record UploadClaim(UUID worker, List<ChunkHash> names) {
 
     /** Returns the request that carries this claim. */
     public PieceRequest.Find toRequest(long sequence) {
-        List<ChunkHash> all = new ArrayList<>(List.of(mark()));
+        var mark =
+                new ChunkHash(MARK_HIGH, MARK_LOW, worker.getMostSignificantBits(), worker.getLeastSignificantBits());
+        List<ChunkHash> all = new ArrayList<>(List.of(mark));
         all.addAll(names);
         return new PieceRequest.Find(sequence, all);
     }
 
-    /** Returns whether a reply comes from a host that knows claims. Any other host has added a reference to each name. */
-    public boolean isUnderstoodIn(Reply reply) {
-        return reply instanceof Reply.PiecesMissing rest && !rest.names().contains(mark());
-    }
-
     /** Returns the names whose references were taken over, according to a reply. */
     public List<ChunkHash> takenOverIn(Reply reply) {
-        return isUnderstoodIn(reply)
-                ? names.stream()
-                        .filter(name -> !((Reply.PiecesMissing) reply).names().contains(name))
-                        .toList()
+        return reply instanceof Reply.PiecesMissing rest
+                ? names.stream().filter(name -> !rest.names().contains(name)).toList()
                 : List.of();
-    }
-
-    private ChunkHash mark() {
-        return new ChunkHash(MARK_HIGH, MARK_LOW, worker.getMostSignificantBits(), worker.getLeastSignificantBits());
     }
 }

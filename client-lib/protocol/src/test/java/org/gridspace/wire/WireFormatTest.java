@@ -119,7 +119,7 @@ class WireFormatTest {
         Map<String, String> actual = new LinkedHashMap<>();
         Samples.requestsSince5().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
         var preface = new WireWriter(64);
-        ClientPreface.current().write(preface);
+        new ClientPreface(1, 5, WireLimits.FRAME_BYTES).write(preface);
         actual.put("client preface", HEX.formatHex(preface.toByteArray()));
         assertThat(lines(actual)).isEqualTo(golden("golden-v5.txt"));
     }

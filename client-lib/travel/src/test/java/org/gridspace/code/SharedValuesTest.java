@@ -93,7 +93,7 @@ class SharedValuesTest {
         assertThatThrownBy(() -> strict.read(STORED_WHEEL)).hasMessageContaining(Part.class.getName());
     }
 
-    /** Programs of the previous release read no other form from an object that is shared by name. */
+    /** Programs of the level 3 release read no other form from an object that is shared by name. */
     @Test
     void value_thatIsSerializable_usesJavaSerialization() throws Exception {
         try (var in = new ObjectInputStream(new ByteArrayInputStream(values.write(List.of(1, "a"))))) {

@@ -80,7 +80,9 @@ class StoredSpacesTest {
                 "f395b423-log",
                 "f395b423-snapshot",
                 "b8e9f51d-log",
-                "b8e9f51d-snapshot"
+                "b8e9f51d-snapshot",
+                "31b1f00d-log",
+                "31b1f00d-snapshot"
             })
     void directoryOfAKilledHost_opensWhole_alsoAfterTheNextHostWasKilled(String name) throws Exception {
         unpack(name);
@@ -115,7 +117,9 @@ class StoredSpacesTest {
         "f395b423-snapshot, data",
         "f395b423-log, backup",
         "b8e9f51d-snapshot, data",
-        "b8e9f51d-log, backup"
+        "b8e9f51d-log, backup",
+        "31b1f00d-snapshot, data",
+        "31b1f00d-log, backup"
     })
     void anotherSpace_beginsWithWhatAnEarlierReleaseHasLeft(String name, String source) throws Exception {
         unpack(name);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PreviousRelease {
     /** The git commit of the previous release. Update it with each new release. */
-    public static final String COMMIT = "b8e9f51d71b573c8981e60576fd4bc39bd80ba05";
+    public static final String COMMIT = "31b1f00d0dcd3c2b4ae5d2dcd27eef015d163bba";
 
     private static final Path DIST = Path.of("app", "cli", "target", "dist");
     private static final int SHOWN_LINES = 25;

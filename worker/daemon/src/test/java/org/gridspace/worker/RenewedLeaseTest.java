@@ -285,7 +285,7 @@ class RenewedLeaseTest {
     }
 
     @Test
-    void renewDue_spaceOfThePreviousLevel_renewsTheDueLeasesSingly() throws Exception {
+    void renewDue_spaceBelowLevel5_renewsTheDueLeasesSingly() throws Exception {
         start(RenewTransactions.SINCE - 1);
         take(client, SHORT);
         take(client, SHORT);

@@ -41,7 +41,7 @@ public record TestSpace(SpaceServer server, GridMember member) implements AutoCl
         return new MemberInfo(MemberInfo.SPACE, at.name(), at.spaceId(), at.host() + ":" + at.port(), attributes);
     }
 
-    /** Registers a space without its demand, as the previous release does. */
+    /** Registers a space without its demand, as the level 3 release does. */
     static GridMember register(GridNetwork network, SpaceAddress at) throws Exception {
         return register(network, at, info(at, Map.of()));
     }

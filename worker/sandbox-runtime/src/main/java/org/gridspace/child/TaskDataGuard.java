@@ -16,7 +16,6 @@ import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.SkippedHooks;
 import org.gridspace.graph.StaticFieldIndex;
 import org.gridspace.graph.WriteHooks;
-import org.gridspace.travel.ProgramEnvironment;
 import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.ValueOutputStream;
@@ -38,7 +37,6 @@ final class TaskDataGuard implements WriteHooks {
     private final @Nullable TaskDataKey key;
     private final @Nullable TaskDataKey namedObjectsKey;
     private final boolean hasQuorum;
-    private final boolean isMasterCurrent;
     private final DeserializationHookPolicy hooks;
     private final ResultAllowList allowed;
     private final Set<String> named = ConcurrentHashMap.newKeySet();
@@ -53,7 +51,6 @@ final class TaskDataGuard implements WriteHooks {
                 ? null
                 : new TaskDataKey(Arrays.copyOfRange(keys, TaskDataKey.KEY_BYTES, keys.length));
         this.hasQuorum = jar.entry(TaskDataKey.QUORUM_FILE) != null;
-        this.isMasterCurrent = jar.entry(ProgramEnvironment.VARIABLES_FILE) != null; // The previous release has none.
         this.hooks = new DeserializationHookPolicy(program, ClassPatterns.decode(jar.entry(ClassPatterns.FILE)));
         this.allowed = new ResultAllowList(hooks, named, loader);
         add(code);
@@ -119,7 +116,7 @@ final class TaskDataGuard implements WriteHooks {
 
     @Override
     public boolean separatesCyclicConstants() {
-        return isMasterCurrent;
+        return true;
     }
 
     @Override

@@ -169,13 +169,6 @@ public final class Pieces implements AutoCloseable {
             for (List<ChunkHash> names : parts(line, blob)) {
                 var claim = new UploadClaim(worker, names);
                 Reply reply = line.attemptOnce(now -> now.ask(claim::toRequest).answer());
-                if (!claim.isUnderstoodIn(reply) && reply instanceof Reply.PiecesMissing missing) {
-                    drop(
-                            line,
-                            names.stream()
-                                    .filter(name -> !missing.names().contains(name))
-                                    .toList()); // undoes the lookup
-                }
                 drop(line, isTrusted ? names : claim.takenOverIn(reply));
             }
         }

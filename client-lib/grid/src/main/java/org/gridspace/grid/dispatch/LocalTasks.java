@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes a job's large tasks to workers as files in its {@link ResultFolder}, for as long as all results have come from
  * this machine. The entry of such an attempt lacks the serialized task. A worker that cannot read the file refuses the
- * entry, as do workers of earlier releases, and all tasks then go through the space. Thread-safe.
+ * entry, and all tasks then go through the space. Thread-safe.
  */
 final class LocalTasks {
     /** A smaller task costs less in its entry than in a file. */

@@ -88,7 +88,7 @@ public final class GeneratorCopies implements ReadHooks {
      *
      * @param body the task's {@linkplain org.gridspace.travel.TaskEnvelope#body body}
      * @param number the task's number, which is the stream of all generators if the body assigns none. That is the case
-     *     for a subtask, and for a master of the previous release
+     *     for a subtask
      */
     public void reseed(@Nullable Object[] body, int number) throws IOException {
         if (copies.isEmpty()) {

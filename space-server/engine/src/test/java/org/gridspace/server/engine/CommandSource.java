@@ -216,7 +216,8 @@ final class CommandSource {
     private List<RenewTransactions.Renewal> renewals(long session) {
         var renewals = new ArrayList<RenewTransactions.Renewal>();
         for (int i = random.nextInt(5); i > 0; i--) {
-            renewals.add(new RenewTransactions.Renewal(anyTransaction(session), lease()));
+            // The log stores this request only as its message, which cannot hold a negative number.
+            renewals.add(new RenewTransactions.Renewal(anyTransaction(session), Math.max(0, lease())));
         }
         return renewals;
     }

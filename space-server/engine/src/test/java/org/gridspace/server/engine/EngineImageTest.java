@@ -290,9 +290,9 @@ class EngineImageTest {
     @Test
     void anotherVersion_isRefusedByName() {
         byte[] bytes = Images.of(new SpaceEngine(1));
-        bytes[8] = 6;
+        bytes[8] = 7;
         assertThatThrownBy(() -> restore(bytes))
-                .hasMessage("unsupported format version 6; this release reads versions 1 to 5 (at byte 9)");
+                .hasMessage("unsupported format version 7; this release reads versions 1 to 6 (at byte 9)");
         bytes[0] = 0;
         assertThatThrownBy(() -> restore(bytes))
                 .hasMessage("unrecognized format: the magic number is wrong (at byte 0)");

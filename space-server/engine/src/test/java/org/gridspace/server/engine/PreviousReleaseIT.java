@@ -34,9 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(1_800) // the first test that needs the previous release has to build it
 class PreviousReleaseIT {
     private static final long FIRST_SEED = Long.getLong("gridspace.model.seed", 20_260_101L);
-    private static final int RUNS = 18;
+    private static final int RUNS = 24;
     private static final int STEPS = 3_000;
-    private static final int HEAP_RUNS = 30;
+    private static final int HEAP_RUNS = 40;
     private static final int BETWEEN_IMAGES = 500;
     private static final EngineLimits TIGHT = new EngineLimits(50, 3, 5, 6, 4, 3, 1_300, 12, 400, 4, 300, 3, 300);
 
@@ -53,7 +53,7 @@ class PreviousReleaseIT {
     }
 
     /** The highest feature level that the previous release supports. */
-    private static final int ITS_LEVEL = 4;
+    private static final int ITS_LEVEL = 5;
 
     /** A current and a previous engine that receive the same commands. */
     private final class Pair {
@@ -175,7 +175,7 @@ class PreviousReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, ITS_LEVEL})
+    @ValueSource(ints = {1, 2, 3, 4, ITS_LEVEL})
     void everythingThatAnImageCanHold_isTheSame(int level) {
         var pair = new Pair("rich state", 7, EngineLimits.DEFAULT);
         long now = 1_000;

@@ -162,7 +162,7 @@ public record AccessRules(String text, List<Rule> rules) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether a line names the role {@code lender}, which hosts of the previous release cannot parse. */
+    /** Returns whether a line names the role {@code lender}, which hosts of the level 3 release cannot parse. */
     public boolean namesLenders() {
         return rules.stream().anyMatch(rule -> rule.who.equals("role " + Role.LENDER));
     }

@@ -314,7 +314,7 @@ final class MemberEntryRules implements EntryRules {
         return withoutJobEntries(template, fields);
     }
 
-    /** Below the required feature level, a host of the previous release may lead the space and allow the same take. */
+    /** Below the required feature level, a host of the level 3 release may lead the space and allow the same take. */
     private Template withoutJobEntries(Template template, EntryFields fields) {
         return fields.kind() == EntryKind.SUPERTYPE && caller.view().level() >= FeatureLevel.JOB_PROTECTION
                 ? new Template(template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions())

@@ -35,7 +35,7 @@ public enum ResourceLimit {
      */
     public static final long NONE = 1L << 60;
 
-    /** The form of a count. It is also the only form of a size that hosts of the previous release accept. */
+    /** The form of a count. It is also the only form of a size that hosts of the level 3 release accept. */
     private static final Pattern AMOUNT = Pattern.compile("(\\d{1,15})(?:([kmg])i?b?)?");
 
     private static final int TOTAL_DEFAULT_FACTOR = 4;
@@ -95,7 +95,7 @@ public enum ResourceLimit {
     }
 
     /**
-     * Returns a size in a form that hosts of the previous release accept. Returns the text unchanged if it already has
+     * Returns a size in a form that hosts of the level 3 release accept. Returns the text unchanged if it already has
      * such a form or is not a size.
      */
     static String portableSize(String text) {

@@ -64,7 +64,6 @@ final class TaskEntryRules implements EntryRules {
                     Refusal.OUT_OF_SCOPE,
                     "a subtask must have the code, inputs, owner and sandbox level of its parent");
         } else if (!subtask.hasText("queue", queue) && !isTrustedByJobOf(parent)) {
-            // A worker of the previous release gets this refusal, and its task then runs the subtask itself.
             throw new AccessRefusedException(
                     Refusal.LIMIT,
                     "the job does not trust this worker, so its subtasks belong in the queue '" + queue + "'");

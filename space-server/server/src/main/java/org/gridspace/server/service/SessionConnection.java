@@ -226,7 +226,7 @@ public final class SessionConnection {
 
     /** Every master and worker defines the class of jobs first. Without this refusal, an old master would wait forever. */
     private boolean isObsoleteUseOfJobs(EntryType type) {
-        return port.newestVersion() < FeatureLevel.JOB_PROTECTION
+        return port.newestVersion() < WireLimits.OLDEST_VERSION_FOR_JOBS
                 && type.className().equals("org.gridspace.job.JobEntry");
     }
 

@@ -107,14 +107,6 @@ class LenderUploadsTest {
     }
 
     @Test
-    void claim_atAHostOfThePreviousRelease_takesOverNothing() {
-        var claim = new UploadClaim(ServiceIds.newId(attic.member()), List.of(INPUT));
-        var ofLookup = new Reply.PiecesMissing(1, claim.toRequest(1).names().subList(0, 1));
-
-        assertThat(claim.takenOverIn(ofLookup)).isEmpty();
-    }
-
-    @Test
     void uploads_whenTheirJobHasEnded_areDeletedUnlessOthersHoldThem() {
         ask(new PieceRequest.Find(1, List.of(INPUT, RESULT, name(4))), attic);
         ask(new PieceRequest.Put(1, name(3), new byte[] {3}), cellar);

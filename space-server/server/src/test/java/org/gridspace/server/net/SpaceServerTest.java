@@ -77,7 +77,7 @@ class SpaceServerTest {
     void jobs_ofAClientTwoReleasesOld_areRefusedWithTheRemedy() throws Exception {
         SpaceServer server = start(ConnectionLimits.standard());
         var define = new Request.DefineType(2, new EntryCodec().typeOf(JobEntry.class));
-        try (var old = new RawClient(server.address()).greet(3)) {
+        try (var old = new RawClient(server.address()).greet(4)) {
             old.send(new Request.OpenSession(1, 1, 1, 30_000), define, new Request.DefineType(3, BLOB));
             Reply reply = old.next();
             while (reply.sequence() != define.sequence()) {

@@ -175,7 +175,7 @@ public final class Slot implements Runnable {
                     && task.trust().key() == null
                     && descriptor.trustsThisWorker()
                     && client.credentials() != null) {
-                return commitAction(task, null, REFUSAL_LEASE_MILLIS); // an older host let it in; its parent runs it
+                return commitAction(task, null, REFUSAL_LEASE_MILLIS); // stored by an older host, which let it in
             }
             if (entry.count != null && !openBatch(task, job.get())) {
                 return commitAction(task, results(task).failure(Kind.FAILED, "malformed batch"), REFUSAL_LEASE_MILLIS);
